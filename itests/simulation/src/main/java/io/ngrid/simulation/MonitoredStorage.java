@@ -1,5 +1,8 @@
 package io.ngrid.simulation;
 
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.CheckProgress;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -191,6 +194,21 @@ final class MonitoredStorage implements Storage {
         }
 
         @Override
+ public Repairs repairs() { return group.repairs(); }
+
+ @Override
+ public CheckProgress checkProgress() { return group.checkProgress(); }
+
+ @Override
+ public void saveCheckProgress(CheckProgress progress) { group.saveCheckProgress(progress); }
+
+ @Override
+ public void verifyMetadata(Consumer<String> reading) { group.verifyMetadata(reading); }
+
+ @Override
+ public @Nullable FileCheck metadataDamage() { return group.metadataDamage(); }
+
+ @Override
         public Space space() {
             return group.space();
         }

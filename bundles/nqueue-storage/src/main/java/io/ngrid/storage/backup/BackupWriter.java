@@ -1,5 +1,6 @@
 package io.ngrid.storage.backup;
 
+import java.util.Map;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Backup;
@@ -119,10 +120,10 @@ public final class BackupWriter {
         }
         forceDirectories(disk, "");
         CheckpointFile written;
+Map<Long, List<Long>> gaps;
         try {
-            written = PinnedSnapshot.verify(
-                    disk,
-                    snapshot.parts().get(0).name(),
+            written = CheckpointFile.open(disk, snapshot.parts().get(0).name());
+gaps = PinnedSnapshot.verify(disk, written,
                     "queues",
                     file -> request.progress().copied(copied, snapshot.length()));
         } catch (CorruptionException e) {
@@ -134,7 +135,7 @@ public final class BackupWriter {
         LogPosition at = new LogPosition(snapshot.epoch(), snapshot.index());
         new Manifest(identity, request.cluster(), at, request.taken().toString(), request.logTime(), content, files)
                 .write(disk);
-        return new Backup(at, position, content);
+        return new Backup(at, position, content, gaps);
     }
 
     /** Copies one file and returns its SHA-256. */

@@ -1,5 +1,6 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
@@ -88,6 +89,7 @@ public final class BodyStore implements Bodies {
     private final long seed;
     private final long segmentBytes;
     private final PinnedFiles pins;
+private final SegmentRepairs repairs;
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
@@ -119,7 +121,9 @@ public final class BodyStore implements Bodies {
         this.directory = directory;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
-    }
+ this.repairs = new SegmentRepairs(disk, directory, this); }
+
+ public SegmentRepairs repairs() { return repairs; }
 
     /** Lets checkpoints leave large bodies in the log. */
     public synchronized void shareWith(LogSharing log) {
@@ -170,7 +174,24 @@ public final class BodyStore implements Bodies {
                 .sum();
     }
 
-    private Map<Long, QueueStore> stores() {
+    synchronized void locateUnopened(LiveBodies live) {
+ for (Queue queue : queues.values()) {
+  queue.store.locateUnopened(live);
+  queue.lastPut = Math.max(queue.lastPut, queue.store.lastSequence());
+ }
+ }
+
+ @Nullable QueueStore existingStore(long number) {
+  Queue queue = queues.get(number);
+  return queue == null ? null : queue.store;
+ }
+
+ /** The highest key below the given one, or -1. */
+ long queueBefore(long number) {
+  return queues.keySet().stream().mapToLong(Long::longValue).filter(key -> key < number).max().orElse(-1);
+ }
+
+ Map<Long, QueueStore> stores() {
         Map<Long, QueueStore> stores = new TreeMap<>();
         queues.forEach((number, queue) -> stores.put(number, queue.store));
         return stores;
@@ -216,7 +237,7 @@ public final class BodyStore implements Bodies {
         byte[] body = from == null ? null : from.memory.get(sequence);
         try {
             if (body == null && from != null) {
-                body = from.store.read(sequence);
+                body = repairs.read(queue, from.store, sequence);
             }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read body " + sequence + " of queue " + queue, e);
@@ -287,7 +308,8 @@ public final class BodyStore implements Bodies {
     Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live, QueueAppends.BetweenRounds deadline)
             throws IOException {
         checkActive(frozen);
-        QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
+repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
+QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
         LogSharing.plan(sharing, unwritten(frozen.bounds()), segments())
                 .forEach((number, runs) -> appends.add(queue(number).store, runs, 0));
         memoryBytesAtSpill = memoryBytesAtFreeze;
@@ -304,7 +326,14 @@ public final class BodyStore implements Bodies {
         return list(frozen);
     }
 
-    private synchronized void checkActive(FrozenBounds frozen) {
+    /** Like {@link #write} for a state that has not changed since the last checkpoint. It lists the same number of segments. */
+ Map<Long, List<ListedSegment>> writeRepairs(FrozenBounds frozen, LiveBodies live) {
+  checkActive(frozen);
+  repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
+  return list(frozen);
+ }
+
+ private synchronized void checkActive(FrozenBounds frozen) {
         if (activeFreeze != frozen) {
             throw new IllegalStateException("the freeze at index " + frozen.index() + " is not the latest");
         }
@@ -388,7 +417,10 @@ public final class BodyStore implements Bodies {
             }
         }
 
-        /** Each checkpoint may still read twice as much as it wrote, so that compaction keeps up with the traffic. */
+        @Override
+ public void damaged(CorruptionException damage) { repairs.report(damage.file(), String.valueOf(damage.getMessage())); }
+
+ /** Each checkpoint may still read twice as much as it wrote, so that compaction keeps up with the traffic. */
         @Override
         public boolean shouldPostpone(long workBytes) {
             boolean postponed = hasGrownSince(memoryBytesAtSpill) && workBytes > 2 * memoryBytesAtFreeze;
@@ -427,6 +459,7 @@ public final class BodyStore implements Bodies {
         releaseAllDeferred(frozen);
         published = listed;
         deleteObsoleteSegments();
+repairs.onPublished(listed);
     }
 
     /**
@@ -478,9 +511,13 @@ public final class BodyStore implements Bodies {
             for (QueueSegment segment : cleanup.unused) {
                 cleanup.queue.store.delete(segment);
             }
-            for (QueueSegment segment : cleanup.replaced) {
-                cleanup.queue.store.compactor().drop(segment);
-            }
+            // Newest first, because a copy with gaps keeps its damaged originals [D6].
+ for (int i = cleanup.replaced.size() - 1; i >= 0; i--) {
+  QueueSegment segment = cleanup.replaced.get(i);
+  if (segment.damage() == null || !cleanup.queue.store.neededOriginals().contains(segment.path())) {
+   cleanup.queue.store.compactor().drop(segment);
+  }
+ }
             cleanup.queue.store.deleteUnlistedFiles();
             if (removeIfEmpty(cleanup.number, cleanup.queue)) {
                 disk.delete(Segments.path(directory, String.valueOf(cleanup.number)));
@@ -553,6 +590,7 @@ public final class BodyStore implements Bodies {
     private long releaseStored(long number, Queue queue, long first, long last) {
         long released = queue.store.release(first, last);
         if (released > 0) {
+repairs.release(number, first, last);
             long fileBytes = diskUse.byQueue().getOrDefault(number, 0L);
             reclaimableBytes.addAndGet(queue.released.add(queue.store, first, last, fileBytes));
         }

@@ -1,5 +1,10 @@
 package io.ngrid.storage.checkpoint;
 
+import java.util.function.LongFunction;
+import java.util.LinkedHashMap;
+import java.util.TreeMap;
+import io.ngrid.storage.segment.QueueStore;
+import io.ngrid.storage.segment.SegmentFiles;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.CorruptionException;
@@ -31,6 +36,8 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     /** Name of the file that identifies the sender and the snapshot until it is installed. */
     static final String SOURCE = "source";
 
+private static final String UNCONFIRMED = "unconfirmed";
+
     private static final Logger LOG = LoggerFactory.getLogger(ReceivedSnapshot.class);
 
     /** An expected file. {@code segment} is null for the checkpoint. */
@@ -43,6 +50,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     private final long index;
     private final long epoch;
     private final List<Part> parts = new ArrayList<>();
+private final Map<Part, List<Long>> gaps = new LinkedHashMap<>();
     private @Nullable DiskFile open;
     private int file;
     private long offset;
@@ -74,7 +82,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         Segments.deleteTree(disk, fresh.directory());
         fresh.checkSpace();
         CheckpointStore.createDirectories(disk, group, generation);
-        fresh.writeSource(name);
+        fresh.writeFile(fresh.directory(), Segments.path(fresh.directory(), SOURCE), name);
         return fresh;
     }
 
@@ -97,14 +105,10 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         }
     }
 
-    private void writeSource(byte[] name) throws IOException {
-        String path = Segments.path(directory(), SOURCE);
-        try (DiskFile file = disk.open(path, true)) {
-            file.write(new ByteBuffer[] {ByteBuffer.wrap(name)}, 0);
-            StorageFailures.force(file, path);
-        }
-        StorageFailures.forceDirectory(disk, directory());
-    }
+    private void writeFile(String directory, String path, byte[] content) throws IOException {
+ disk.delete(path);
+ try (DiskFile file = disk.open(path, true)) { file.write(new ByteBuffer[] {ByteBuffer.wrap(content)}, 0); StorageFailures.force(file, path); }
+ StorageFailures.forceDirectory(disk, directory); }
 
     /** Resumes an earlier transfer. Returns false if none of its files can be reused. */
     private boolean tryResume(byte[] name, long length) throws IOException {
@@ -229,7 +233,8 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
             }
             expect(checkpoint.queues());
         } else {
-            QueueSegment.verify(disk, queueDirectory(part.queue), part.queue, part.segment);
+            List<Long> missing = QueueSegment.verify(disk, queueDirectory(part.queue), part.queue, part.segment).gaps();
+if (!missing.isEmpty()) { gaps.put(part, missing); }
         }
     }
 
@@ -246,6 +251,57 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     }
 
     @Override
+ public Map<Long, List<Long>> gaps() {
+  Map<Long, List<Long>> byQueue = new TreeMap<>();
+  gaps.forEach((part, sequences) -> byQueue.computeIfAbsent(part.queue, queue -> new ArrayList<>()).addAll(sequences));
+  return byQueue;
+ }
+
+ /** A segment with gaps is always a copy, so the bodies can take the name of its original, where the repair looks for them. */
+ @Override
+ public void fillGaps(long queue, LongFunction<byte @Nullable []> own) {
+  gaps.forEach((part, sequences) -> {
+   if (part.queue == queue && part.segment != null) {
+    try {
+     writeOriginal(queue, part.segment, sequences, own);
+    } catch (IOException e) {
+     throw StorageFailures.unfinished(disk, "save the elements that snapshot " + index + " lacks", e);
+    }
+   }
+  });
+ }
+
+ private void writeOriginal(long queue, ListedSegment copy, List<Long> sequences, LongFunction<byte @Nullable []> own) throws IOException {
+  QueueStore original = QueueStore.forCheckpoints(new SegmentFiles(disk, 1), queueDirectory(queue), queue, index, Long.MAX_VALUE);
+  try {
+   for (long sequence : sequences) {
+    byte[] body = own.apply(sequence);
+    if (body != null) {
+     if (original.segments().isEmpty()) { original.roll(copy.first()); }
+     original.append(sequence, 0, body);
+    }
+   }
+   original.force();
+   original.forceNames();
+  } finally {
+   original.close();
+  }
+ }
+
+ @Override
+ public String keepUnconfirmed(long queue, long sequence, byte[] body) {
+  String path = Segments.path(UNCONFIRMED, queue + "-" + sequence);
+  try {
+   disk.createDirectory(UNCONFIRMED);
+   StorageFailures.forceDirectory(disk, "");
+   writeFile(UNCONFIRMED, path, body);
+   return path;
+  } catch (IOException e) {
+   throw StorageFailures.unfinished(disk, "write " + path, e);
+  }
+ }
+
+ @Override
     public void discard() {
         try {
             closeFile();

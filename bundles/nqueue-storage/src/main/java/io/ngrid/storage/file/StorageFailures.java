@@ -1,5 +1,7 @@
 package io.ngrid.storage.file;
 
+import java.nio.file.AccessDeniedException;
+import java.nio.channels.ClosedChannelException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.CorruptionException;
@@ -67,6 +69,12 @@ public final class StorageFailures {
         return Shortage.of(earlier) == null
                 ? new StorageException(component + " has stopped after an earlier failure", earlier)
                 : new UnfinishedException(component + " must be reopened: " + earlier.getMessage(), earlier);
+    }
+
+    /** Whether a failure to read a file shows that its content is damaged or gone. A lack of permission, or a closed file, does not. */
+    public static boolean isDamage(Exception e) {
+        return e instanceof CorruptionException
+                || (e instanceof IOException && Shortage.of(e) == null && !(e instanceof AccessDeniedException || e instanceof ClosedChannelException));
     }
 
     /** Rethrows a shortage, so that it is not mistaken for a missing or damaged file. */

@@ -1,5 +1,7 @@
 package io.ngrid.storage.node;
 
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FileCheck;
@@ -41,7 +43,8 @@ public final class DirectoryCheck {
 
     private static final String NOTE_IGNORED = "ignored by the node";
 
-    private static final String SHARED_BODIES = "bodies in a log segment";
+    static final String WITH_GAPS = "elements with gaps";
+private static final String SHARED_BODIES = "bodies in a log segment";
 
     /** Marks a node that was forced to continue without its quorum [M7]. */
     private static final String RECOVERED = "recovered";
@@ -63,6 +66,7 @@ public final class DirectoryCheck {
     private final Consumer<String> onFile;
     private final List<FileCheck> results = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
+private boolean withQueues = true;
 
     /**
      * @param onFile called before each file is read; may throw to abort
@@ -128,18 +132,23 @@ public final class DirectoryCheck {
     }
 
     /** Verifies the directory of a running node, skipping data that other threads may be modifying. */
-    DirectoryCheck verifyOnline(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints) throws IOException {
+    DirectoryCheck verifyOnline(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints, boolean queues) throws IOException {
+withQueues = queues;
         identity();
         checkVote(votes::validSlots);
-        PinnedSnapshot pinned = (PinnedSnapshot) checkpoints.pin();
-        if (pinned != null) {
-            try {
-                checkpoint(new CurrentFile(checkpoints.generation(), pinned.index(), false));
-            } finally {
-                pinned.close();
-            }
-        }
-        log(log);
+        String current = Segments.path(GROUP, CurrentFile.FILE);
+ check(current, "checkpoint", () -> {
+  try (Snapshot pinned = checkpoints.pin()) {
+   if (pinned != null) {
+    checkpoint(new CurrentFile(checkpoints.generation(), pinned.index(), false));
+    if (CurrentFile.read(disk, GROUP) == null) { throw new CorruptionException(current, 0, "the file is missing"); }
+   }
+  } catch (StorageException e) {
+   if (e.getCause() instanceof IOException unreadable) { throw unreadable; }
+   throw e;
+  }
+ });
+ log(log);
         return this;
     }
 
@@ -216,7 +225,7 @@ public final class DirectoryCheck {
         check(path, "checkpoint", () -> {
             CheckpointFile file = CheckpointFile.open(disk, path);
             ok(path, "checkpoint", file.blocks(), file.size(), "of entry " + file.epoch + ":" + file.index);
-            Map<Long, List<ListedSegment>> queues = file.queues();
+            Map<Long, List<ListedSegment>> queues = withQueues ? file.queues() : Map.of();
             checkpoint[0] = file;
             for (Map.Entry<Long, List<ListedSegment>> queue : queues.entrySet()) {
                 queue.getValue().forEach(listed -> segment(current.generation(), queue.getKey(), listed));
@@ -231,7 +240,11 @@ public final class DirectoryCheck {
         check(path, "elements", () -> {
             String directory = Segments.path(bodies, String.valueOf(queue));
             QueueSegment.Content content = QueueSegment.verify(disk, directory, queue, listed);
-            String note = content.trailingBytes() == 0
+            if (!content.gaps().isEmpty()) {
+ gaps(directory, listed, content);
+ return;
+ }
+ String note = content.trailingBytes() == 0
                     ? ""
                     : content.trailingBytes() + " bytes after offset " + listed.length()
                             + " were written after the checkpoint";
@@ -255,7 +268,18 @@ public final class DirectoryCheck {
         });
     }
 
-    private void log(SegmentedLog log) throws IOException {
+    private void gaps(String directory, ListedSegment listed, QueueSegment.Content content) throws IOException {
+ for (int copy = 0; copy < listed.copy(); copy++) {
+  String original = Segments.path(directory, QueueSegment.name(listed.first(), copy));
+  for (String path : List.of(original, SplicedLayout.linkPath(original))) {
+   if (disk.exists(path)) { add(path, "damaged original", 0, 0, Verdict.UNREAD, "kept while " + listed.name() + " has gaps"); }
+  }
+ }
+ add(Segments.path(directory, listed.name()), WITH_GAPS, content.elements(), listed.length(), Verdict.CORRUPT,
+   "no intact copy was found of " + content.gaps().size() + " of its elements, the first of which is " + content.gaps().get(0));
+ }
+
+ private void log(SegmentedLog log) throws IOException {
         try {
             reportLog(log.read(onFile));
         } catch (CorruptionException e) {
@@ -368,7 +392,7 @@ public final class DirectoryCheck {
         } else if (path.equals(RECOVERED)) {
             ok(path, "record of recoveries", 0, size(path), "");
         } else if (!seen.contains(path)
-                && !List.of(NodeStorage.LOCK, EVENTS, EVENTS_TEMPORARY).contains(path)
+                && !List.of(NodeStorage.LOCK, EVENTS, CheckFile.PATH, EVENTS_TEMPORARY).contains(path)
                 && !DIRECTORIES.matcher(path).matches()) {
             boolean deleted = isDeletedAtStart(path);
             add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NOTE_DELETED_LATER : NOTE_IGNORED);

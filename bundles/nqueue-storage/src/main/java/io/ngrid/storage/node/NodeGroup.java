@@ -1,5 +1,9 @@
 package io.ngrid.storage.node;
 
+import org.jspecify.annotations.Nullable;
+import io.ngrid.spi.storage.CheckProgress;
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.api.Durability;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -56,6 +60,7 @@ public final class NodeGroup implements Group {
     private final Reserve reserve;
 
     private volatile boolean closed;
+private volatile @Nullable FileCheck metadataDamage;
 
     private NodeGroup(
             Disk disk,
@@ -166,17 +171,11 @@ public final class NodeGroup implements Group {
     }
 
     @Override
-    public void saveHistories(List<StorageHistories.Known> known) {
-        checkpoints.checkFailure();
-        try {
-            HistoriesFile.write(disk, DIRECTORY, known);
-        } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "write " + HistoriesFile.NAME, e);
-        } catch (StorageException e) {
-            checkpoints.stop(e);
-            throw e;
-        }
-    }
+    public void saveHistories(List<StorageHistories.Known> known) { save(HistoriesFile.NAME, () -> HistoriesFile.write(disk, DIRECTORY, known)); }
+
+ private void save(String name, StorageFailures.Change write) {
+ checkpoints.checkFailure();
+ try { write.apply(); } catch (IOException e) { throw StorageFailures.unfinished(disk, "write " + name, e); } catch (StorageException e) { checkpoints.stop(e); throw e; } }
 
     @Override
     public SavedClock savedClock() {
@@ -184,17 +183,16 @@ public final class NodeGroup implements Group {
     }
 
     @Override
-    public void saveClock(SavedClock clock) {
-        checkpoints.checkFailure();
-        try {
-            ClockFile.write(disk, clock);
-        } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "write " + ClockFile.PATH, e);
-        } catch (StorageException e) {
-            checkpoints.stop(e);
-            throw e;
-        }
-    }
+    public void saveClock(SavedClock clock) { save(ClockFile.PATH, () -> ClockFile.write(disk, clock)); }
+
+ @Override
+ public CheckProgress checkProgress() { return CheckFile.read(disk); }
+
+ @Override
+ public void saveCheckProgress(CheckProgress progress) { save(CheckFile.PATH, () -> CheckFile.write(disk, progress)); }
+
+ @Override
+ public Repairs repairs() { return bodies.repairs(); }
 
     @Override
     public ChangeLog log() {
@@ -276,28 +274,53 @@ public final class NodeGroup implements Group {
     }
 
     @Override
-    public StorageReport verify(Consumer<String> onFile) {
+    public StorageReport verify(Consumer<String> onFile) { return verify(true, onFile); }
+
+ @Override
+ public void verifyMetadata(Consumer<String> onFile) { verify(false, onFile); }
+
+ @Override
+ public @Nullable FileCheck metadataDamage() { return metadataDamage; }
+
+ private StorageReport verify(boolean withQueues, Consumer<String> onFile) {
         try {
             DirectoryCheck check = new DirectoryCheck(disk, path -> {
                 checkOpen();
                 onFile.accept(path);
             });
-            StorageReport report = check.verifyOnline(log, votes, checkpoints).report();
+            StorageReport report = check.verifyOnline(log, votes, checkpoints, withQueues).report();
             checkOpen(); // a concurrent close invalidates the report
-            return report;
+            reportDamage(report);
+return report;
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify " + DIRECTORY, e);
         }
     }
 
-    @Override
+    private void reportDamage(StorageReport report) {
+ FileCheck other = null;
+ for (FileCheck file : report.files()) {
+  boolean damaged = file.verdict() == FileCheck.Verdict.CORRUPT && !file.content().equals(DirectoryCheck.WITH_GAPS);
+  if (damaged && !bodies.repairs().report(file.file(), file.file() + " is corrupt: " + file.note())) { other = file; }
+ }
+ metadataDamage = other;
+ }
+
+ @Override
     public Backup backUp(BackupRequest order) {
         try (PinnedSnapshot snapshot = (PinnedSnapshot) checkpoints.pin()) {
             Identity identity = IdentityFile.read(disk);
             if (snapshot == null || identity == null) {
                 throw new IllegalStateException("there is no checkpoint yet");
             }
-            return BackupWriter.write(snapshot, identity, order);
+            long discoveries = repairs().discoveries();
+ try { return BackupWriter.write(snapshot, identity, order); } catch (StorageException e) {
+  if (e instanceof CorruptionException || repairs().discoveries() != discoveries) {
+   // The next attempt should not fail at the next damaged file.
+   verify(file -> order.progress().copied(0, snapshot.length()));
+  }
+  throw e;
+ }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + IdentityFile.NAME, e);
         }

@@ -1,5 +1,6 @@
 package io.ngrid.storage.segment;
 
+import java.util.stream.IntStream;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -57,6 +58,12 @@ public final class QueueSegment {
     /** Set before the segment is shared, if its large bodies are in a log segment. */
     @Nullable
     SplicedLayout spliced;
+
+    /** Describes the damage that a reader of a replicated queue has found [D6]. */
+    private volatile @Nullable String damage;
+
+    /** The number of elements whose records are {@linkplain Records#GAP gaps}. The footer stores it as its epoch. */
+    long gaps;
 
     long count;
     private long bytes;
@@ -121,8 +128,19 @@ public final class QueueSegment {
     }
 
     /** Returns the file name of a segment or of its n-th compacted copy. */
-    static String name(long first, int copy) {
+    public static String name(long first, int copy) {
         return Segments.name(first, copy == 0 ? SUFFIX : "-" + copy + SUFFIX);
+    }
+
+    /** Stands for a listed segment that cannot be opened. Only the state knows its sequences; see {@link QueueStore#locateUnopened}. */
+    static QueueSegment unopened(SegmentFiles files, String directory, SegmentHeader header, QueueStore.ListedSegment listed, Exception cause) throws IOException {
+        String path = Segments.path(directory, listed.name());
+        QueueSegment segment = new QueueSegment(path, listed.copy(), files.unavailable(path), header);
+        segment.length = listed.length();
+        segment.sealed = listed.sealed();
+        segment.count = listed.live();
+        segment.markDamaged(describe(path, cause));
+        return segment;
     }
 
     /** Opens a segment for a single pass. */
@@ -187,8 +205,16 @@ public final class QueueSegment {
                         0,
                         "the segment holds " + segment.count + " elements, but the checkpoint lists " + listed.live());
             }
-            return new Content(segment.count, size - listed.length());
+            return new Content(segment.count, size - listed.length(), segment.readGaps()); } }
+
+    private List<Long> readGaps() throws IOException {
+        List<Long> sequences = new ArrayList<>();
+        RecordReader reader = reader(length, WINDOW);
+        for (long at = SegmentHeader.BYTES; sequences.size() < gaps; at += reader.size()) {
+            if (!reader.read(at)) { throw corruption(at, "invalid record"); }
+            if (reader.kind() == Records.GAP) { sequences.add(reader.index()); }
         }
+        return sequences;
     }
 
     /**
@@ -196,8 +222,29 @@ public final class QueueSegment {
      *
      * @param elements the number of elements
      * @param trailingBytes the number of bytes after the listed length
+     * @param gaps the elements that have no body
      */
-    public record Content(long elements, long trailingBytes) {}
+    public record Content(long elements, long trailingBytes, List<Long> gaps) {}
+
+    public @Nullable String damage() { return damage; }
+
+    public void markDamaged(String description) { damage = description; }
+
+    /** Describes a failure to read a segment. */
+ public static String describe(String path, Exception failure) {
+        return failure instanceof CorruptionException ? String.valueOf(failure.getMessage()) : path + " cannot be read: " + failure.getMessage();
+    }
+
+    public long gaps() { return gaps; }
+
+    /** Whether it is damaged or has gaps. Only a repair may then replace it. */
+    public boolean needsRepair() { return damage != null || gaps > 0; }
+
+    /** The paths of the files that it has replaced, if those may hold bodies that it lacks. They need not exist. */
+    public List<String> originals() {
+        String directory = path.substring(0, path.lastIndexOf('/') + 1);
+        return IntStream.range(0, needsRepair() ? copy : 0).mapToObj(earlier -> directory + name(first(), earlier)).toList();
+    }
 
     public String path() {
         return path;
@@ -220,7 +267,7 @@ public final class QueueSegment {
 
     /** Deletes the file, and first its link to a log segment. The directory is not synced. */
     void deleteFiles(Disk disk) throws IOException {
-        if (spliced != null) {
+        if (spliced != null || damage != null) {
             disk.delete(SplicedLayout.linkPath(path));
         }
         disk.delete(path);
@@ -390,7 +437,7 @@ public final class QueueSegment {
 
     /** Seals the segment with its footer, and hands all records to the operating system. */
     void writeFooter(RecordWriter out, long flushed) throws IOException {
-        out.add(Records.FOOTER, 0, last, 0, flushed, footer(out.offset()));
+        out.add(Records.FOOTER, gaps, last, 0, flushed, footer(out.offset()));
         out.drain();
         length = out.offset();
         sealed = true;
@@ -429,6 +476,7 @@ public final class QueueSegment {
         in.getLong();
         last = in.getLong();
         count = in.getLong();
+gaps = reader.epoch();
         bytes = in.getLong();
         for (long indexEntries = in.getLong(); indexEntries > 0; indexEntries--) {
             offsets.maybeAdd(in.getLong(), in.getLong());
@@ -446,8 +494,8 @@ public final class QueueSegment {
         long flushed = 0;
         boolean proven = true;
         while (reader.read(at) && reader.previousCrc() == crc && follows(reader)) {
-            if (reader.kind() == Records.ELEMENT) {
-                addElement(reader.index(), at, reader.payloadLength());
+            if (hasSequence(reader)) { addElement(reader.index(), at, reader.payloadLength());
+gaps += reader.kind() == Records.GAP ? 1 : 0;
             }
             proven = reader.kind() != Records.ELEMENT;
             flushed = reader.flushed();
@@ -487,7 +535,10 @@ public final class QueueSegment {
     }
 
     private boolean follows(RecordReader record) {
-        return record.kind() == Records.SEAL || (record.kind() == Records.ELEMENT && record.index() > last);
+        return record.kind() == Records.SEAL || (hasSequence(record) && record.index() > last); }
+
+    private static boolean hasSequence(RecordReader record) {
+        return record.kind() == Records.ELEMENT || record.kind() == Records.GAP;
     }
 
     /**
@@ -501,15 +552,14 @@ public final class QueueSegment {
     public record Tail(long offset, int crc, long flushed, boolean sealed) {}
 
     /** Returns the body of an element, or null if the segment does not contain it. Thread-safe. */
-    byte @Nullable [] read(long sequence) throws IOException {
+    public byte @Nullable [] read(long sequence) throws IOException {
         RecordReader reader = reader(length, WINDOW);
         long at = offsets.floor(sequence, SegmentHeader.BYTES);
         while (at < length) {
             if (!reader.read(at)) {
                 throw corruption(at, "invalid record while seeking element " + sequence);
             }
-            if (reader.kind() == Records.ELEMENT && reader.index() >= sequence) {
-                return reader.index() == sequence ? reader.payload() : null;
+            if (hasSequence(reader) && reader.index() >= sequence) { return reader.index() == sequence && reader.kind() == Records.ELEMENT ? reader.payload() : null;
             }
             at += reader.size();
         }
@@ -556,6 +606,9 @@ public final class QueueSegment {
         }
         return size;
     }
+
+    /** The offset from which a read seeks an element. */
+    public long offsetNear(long sequence) { return offsets.floor(sequence, SegmentHeader.BYTES); }
 
     /** Receives the elements of a segment. */
     public interface ElementVisitor {

@@ -1,5 +1,6 @@
 package io.ngrid.storage.segment;
 
+import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -107,34 +108,86 @@ public final class QueueStore {
         }
     }
 
-    /** Opens the listed segments, truncates them to their listed lengths and deletes all others. */
+    /** Opens the listed segments, truncates them to their listed lengths and deletes all others. Damaged ones are marked for repair [D6]. */
     public void restore(List<ListedSegment> listed) throws IOException {
-        deleteOthers(listed);
         for (ListedSegment entry : listed) {
-            QueueSegment segment = QueueSegment.open(files, directory, entry.first, entry.copy, owner);
-            adopt(segment);
-            long size = segment.file.size();
-            if (size < entry.length) {
-                throw new CorruptionException(
-                        segment.path, size, "the file ends here, but the checkpoint lists " + entry.length + " bytes");
-            }
-            if (size > entry.length) {
-                segment.truncateFile(entry.length);
-            }
-            if (entry.sealed && !segment.readFooter(entry.length)) {
-                throw missingFooter(segment, entry.length);
-            }
-            if (!entry.sealed) {
-                Tail tail = segment.scan(entry.length);
-                if (tail.offset() != entry.length) {
-                    throw new CorruptionException(segment.path, tail.offset(), "invalid record");
+            int before = segments().size();
+            try {
+                restore(entry);
+            } catch (IOException | CorruptionException e) {
+                if (!StorageFailures.isDamage(e)) {
+                    throw e;
                 }
-                resumeAppending(segment, tail);
+                if (segments().size() > before) {
+                    current().close();
+                    segments.remove(current());
+                }
+                SegmentHeader header = new SegmentHeader(owner, seed, entry.first, nextBase, 0);
+                adopt(QueueSegment.unopened(files, directory, header, entry, e));
+                prepareRepair();
             }
-            segment.restoreLive(entry.live);
-            advancePast(segment);
+            current().restoreLive(entry.live);
+            advancePast(current());
         }
+        deleteOthers();
         dirty = false;
+    }
+
+    private void restore(ListedSegment entry) throws IOException {
+        QueueSegment segment = QueueSegment.open(files, directory, entry.first, entry.copy, owner);
+        adopt(segment);
+        long size = segment.file.size();
+        if (size < entry.length) {
+            throw new CorruptionException(
+                    segment.path, size, "the file ends here, but the checkpoint lists " + entry.length + " bytes");
+        }
+        if (size > entry.length) {
+            segment.truncateFile(entry.length);
+        }
+        if (entry.sealed && !segment.readFooter(entry.length)) {
+            throw missingFooter(segment, entry.length);
+        }
+        if (!entry.sealed) {
+            Tail tail = segment.scan(entry.length);
+            if (tail.offset() != entry.length) {
+                throw new CorruptionException(segment.path, tail.offset(), "invalid record");
+            }
+            resumeAppending(segment, tail);
+        }
+    }
+
+    /** Finds the last sequence of each segment that could not be opened. Its live elements are the next ones in the checkpoint's state. */
+    public void locateUnopened(Checkpoints.LiveBodies live) {
+        for (QueueSegment segment : segments()) {
+            if (segment.last < segment.first()) {
+                segment.last = live.between(owner, segment.first(), Long.MAX_VALUE).limit(segment.live()).max().orElse(segment.first());
+                lastSequence = Math.max(lastSequence, segment.last);
+            }
+        }
+    }
+
+    /** Stops appending to a damaged segment, and creates the directory again if it has vanished. All elements must be durable. */
+    public void prepareRepair() throws IOException {
+        if (current().damage() != null) {
+            writer = null;
+            nextBase = Math.max(nextBase, current().end());
+        }
+        // Without the generation, the whole data directory may have been moved, and must be able to return.
+ if (!disk.exists(directory) && disk.exists(parent(parent(directory)))) {
+  disk.createDirectory(directory);
+  StorageFailures.forceDirectory(disk, parent(directory));
+  StorageFailures.forceDirectory(disk, parent(parent(directory)));
+ } }
+
+ private static String parent(String path) { return path.substring(0, Math.max(0, path.lastIndexOf('/'))); }
+
+    /** The paths of the replaced files that must be kept, because they may hold a body that their successors lack [D6]. */
+    public Set<String> neededOriginals() {
+        return allSegments().flatMap(segment -> segment.originals().stream()).collect(Collectors.toSet());
+    }
+
+    private Stream<QueueSegment> allSegments() {
+        return Stream.concat(segments().stream(), compactor.replaced().stream());
     }
 
     /**
@@ -239,7 +292,7 @@ public final class QueueStore {
         }
     }
 
-    /** Returns whether {@link #restore} has left files that it could not delete. */
+    /** Returns whether {@link #restore} has left files that it could not delete, or had to keep. */
     public boolean hasUnlistedFiles() {
         return hasUnlistedFiles;
     }
@@ -247,22 +300,20 @@ public final class QueueStore {
     /** Retries their deletion. It examines the directory again, because new segments may have taken their names. */
     public void deleteUnlistedFiles() throws IOException {
         if (hasUnlistedFiles) {
-            deleteOthers(Stream.concat(segments().stream(), compactor.replaced().stream())
-                    .map(QueueSegment::listed)
-                    .toList());
+            deleteOthers();
         }
     }
 
-    private void deleteOthers(List<ListedSegment> listed) throws IOException {
-        Set<String> needed = listed.stream()
-                .map(ListedSegment::name)
-                .flatMap(name -> Stream.of(name, SplicedLayout.linkPath(name)))
+    private void deleteOthers() throws IOException {
+        Set<String> originals = neededOriginals();
+        Set<String> needed = Stream.concat(allSegments().map(QueueSegment::path), originals.stream())
+                .flatMap(path -> Stream.of(path, SplicedLayout.linkPath(path)))
                 .collect(Collectors.toSet());
         boolean deleted = false;
         boolean failed = false;
         for (String name : disk.list(directory)) {
-            if (!needed.contains(name) && Segments.isNumbered(name)) {
-                String path = Segments.path(directory, name);
+            String path = Segments.path(directory, name);
+if (!needed.contains(path) && Segments.isNumbered(name)) {
                 try {
                     disk.delete(path);
                     deleted = true;
@@ -272,7 +323,7 @@ public final class QueueStore {
                 }
             }
         }
-        hasUnlistedFiles = failed;
+        hasUnlistedFiles = failed || !originals.isEmpty();
         if (deleted) {
             StorageFailures.forceDirectory(disk, directory);
         }
@@ -666,8 +717,7 @@ public final class QueueStore {
         if (!directoryExists) {
             disk.createDirectory(directory);
             if (!syncsNamesLater) {
-                int slash = directory.lastIndexOf('/');
-                StorageFailures.forceDirectory(disk, slash < 0 ? "" : directory.substring(0, slash));
+                StorageFailures.forceDirectory(disk, parent(directory));
             }
             directoryExists = true;
         }

@@ -108,6 +108,12 @@ public final class SegmentCompactor {
         return new Compaction(run, SegmentCopy.write(files, directory, run, sources, run.get(0).copy + 1, isLive));
     }
 
+    /** Durably writes a new file in place of a damaged segment. The original stays unchanged, because it may share its blocks with the log. */
+    public Compaction rewrite(QueueSegment damaged, SegmentCopy.Elements elements) throws IOException {
+        List<QueueSegment> run = List.of(damaged);
+        return new Compaction(run, SegmentCopy.write(files, directory, run, damaged.copy + 1, elements));
+    }
+
     /** Switches readers to the copy. The original files are not deleted yet. */
     void replace(Compaction copied) {
         copied.copy.setLive(copied.copy.count);
@@ -151,6 +157,6 @@ public final class SegmentCompactor {
     }
 
     private boolean isMergeable(QueueSegment segment, SparseTest isSparse) throws IOException {
-        return segment.sealed && !segment.corrupt && (segment.length <= segmentBytes / 8 || isSparse.test(segment));
+        return segment.sealed && !segment.corrupt && !segment.needsRepair() && (segment.length <= segmentBytes / 8 || isSparse.test(segment));
     }
 }

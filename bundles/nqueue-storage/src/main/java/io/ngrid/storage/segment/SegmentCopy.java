@@ -1,5 +1,6 @@
 package io.ngrid.storage.segment;
 
+import org.jspecify.annotations.Nullable;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.file.RecordWriter;
@@ -19,6 +20,16 @@ public final class SegmentCopy {
 
     private SegmentCopy() {}
 
+    /** The elements of a copy, in order. */
+    public interface Elements {
+        void writeTo(Sink sink) throws IOException;
+    }
+
+    /** Receives an element. One without a body becomes a {@linkplain Records#GAP gap}. */
+    public interface Sink {
+        void add(long sequence, long time, byte @Nullable [] body) throws IOException;
+    }
+
     /**
      * Durably writes the compacted segment. If this throws, no copy exists.
      *
@@ -33,7 +44,14 @@ public final class SegmentCopy {
             int number,
             LongPredicate isLive)
             throws IOException {
-        Disk disk = files.disk();
+        return write(files, directory, run, number, sink -> {
+ for (QueueSegment segment : sources) { segment.forEach(PAGE_BYTES, (sequence, time, body) -> { if (isLive.test(sequence)) { sink.add(sequence, time, body); } }); }
+ });
+ }
+
+ /** As above, with the given elements. */
+ static QueueSegment write(SegmentFiles files, String directory, List<QueueSegment> run, int number, Elements elements) throws IOException {
+ Disk disk = files.disk();
         QueueSegment first = run.get(0);
         QueueSegment last = run.get(run.size() - 1);
         SegmentHeader header = new SegmentHeader(
@@ -51,15 +69,13 @@ public final class SegmentCopy {
             file.write(new ByteBuffer[] {header.encode()}, 0);
             RecordWriter out = new RecordWriter(
                     ByteBuffer.allocate(BUFFER_BYTES), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
-            for (QueueSegment segment : sources) {
-                segment.forEach(PAGE_BYTES, (sequence, time, body) -> {
-                    if (isLive.test(sequence)) {
-                        copy.addElement(sequence, out.offset(), body.length);
-                        out.add(Records.ELEMENT, 0, sequence, time, header.base(), body);
-                    }
-                });
-            }
-            copy.last = last.last;
+elements.writeTo((sequence, time, body) -> {
+ byte[] payload = body == null ? new byte[0] : body;
+ copy.addElement(sequence, out.offset(), payload.length);
+ copy.gaps += body == null ? 1 : 0;
+ out.add(body == null ? Records.GAP : Records.ELEMENT, 0, sequence, time, header.base(), payload);
+});
+copy.last = last.last;
             copy.writeFooter(out, header.base());
             StorageFailures.force(file, temporary);
             if (path.equals(first.path)) {

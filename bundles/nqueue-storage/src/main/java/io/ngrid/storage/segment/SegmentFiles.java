@@ -46,6 +46,13 @@ public final class SegmentFiles {
         return handle;
     }
 
+    /** Stands for a file that could not be opened. Every read fails. */
+    DiskFile unavailable(String path) throws IOException {
+        Handle handle = new Handle(path, null);
+        handle.close();
+        return handle;
+    }
+
     /**
      * Exempts a file from eviction, replacing the previously exempt one. NQueue's callers write to this file and must
      * not open files themselves [D4].
@@ -110,7 +117,7 @@ public final class SegmentFiles {
 
         private long durableChanges;
 
-        Handle(String path, DiskFile open) {
+        Handle(String path, @Nullable DiskFile open) {
             this.path = path;
             this.open = open;
             this.spliced = open instanceof SplicedFile;

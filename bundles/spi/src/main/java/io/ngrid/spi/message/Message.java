@@ -14,7 +14,7 @@ public sealed interface Message
                 ReplicationRequest,
                 ReplicationAck,
                 SnapshotChunk,
-                SnapshotAck,
+                SnapshotAck, BodyRequest, BodyResponse,
                 ClientRequest,
                 ClientResponse,
                 FormationNotice,

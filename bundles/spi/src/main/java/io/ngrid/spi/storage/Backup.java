@@ -1,5 +1,6 @@
 package io.ngrid.spi.storage;
 
+import java.util.Map;
 import io.ngrid.spi.LogPosition;
 import java.util.List;
 
@@ -9,5 +10,6 @@ import java.util.List;
  * @param position the last entry included
  * @param bytes the size
  * @param content the summary from the {@link BackupRequest.Describer}
+ * @param gaps the sequences of the bodies that it lacks, by their key [D6]
  */
-public record Backup(LogPosition position, long bytes, List<String> content) {}
+public record Backup(LogPosition position, long bytes, List<String> content, Map<Long, List<Long>> gaps) {}

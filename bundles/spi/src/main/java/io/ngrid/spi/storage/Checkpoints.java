@@ -1,5 +1,6 @@
 package io.ngrid.spi.storage;
 
+import java.util.stream.LongStream;
 import io.ngrid.spi.StorageId;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -126,6 +127,15 @@ public interface Checkpoints {
          * @return whether the state refers to the body of a sequence
          */
         LongPredicate of(long queue);
+
+        /**
+         * The live sequences of a queue within an inclusive range, in ascending order. The stream is lazy.
+         *
+         * @since 1.10
+         */
+        default LongStream between(long queue, long first, long last) {
+            return LongStream.rangeClosed(first, last).filter(of(queue));
+        }
     }
 
     /**

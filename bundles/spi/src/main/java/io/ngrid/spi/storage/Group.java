@@ -1,5 +1,6 @@
 package io.ngrid.spi.storage;
 
+import org.jspecify.annotations.Nullable;
 import io.ngrid.spi.message.StorageHistories;
 import java.util.List;
 import java.util.function.Consumer;
@@ -65,6 +66,21 @@ public interface Group extends AutoCloseable {
      * @return their store
      */
     Bodies bodies();
+
+    /** The damage to the files of the bodies, and its repair. */
+    Repairs repairs();
+
+    /** The saved progress of the background check; {@link CheckProgress#NONE} if it is missing or unreadable. */
+    CheckProgress checkProgress();
+
+    /** Saves that progress, with the same rules as {@link #saveHistories}. */
+    void saveCheckProgress(CheckProgress progress);
+
+    /** Like {@link #verify}, without the files of queues. */
+    void verifyMetadata(Consumer<String> reading);
+
+    /** The damage that the latest verification has found outside the files of queues, or null. Thread-safe. */
+    @Nullable FileCheck metadataDamage();
 
     /**
      * Disk space [D3].

@@ -1,5 +1,10 @@
 package io.ngrid.spi.storage;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.function.LongFunction;
+import java.util.Map;
+
 /**
  * A snapshot being received [C1]. It is kept apart from the active state, and nothing depends on it before
  * {@link Group#install}. Chunks arrive in order. Checkpoint thread only.
@@ -47,4 +52,23 @@ public interface IncomingSnapshot {
 
     /** Deletes all received files. */
     void discard();
+
+    /** The sequences of the bodies that the complete snapshot lacks, by their key [D6]. */
+    Map<Long, List<Long>> gaps();
+
+    /**
+     * Durably adds this node's copies of the bodies that the snapshot lacks, because its installation deletes their files.
+     *
+     * @param bodies returns the body of a sequence, or null
+     * @throws UnfinishedException if that fails; the snapshot must not be installed
+     */
+    void fillGaps(long queue, LongFunction<byte @Nullable []> bodies);
+
+    /**
+     * Durably saves a body for an operator, outside the group's files.
+     *
+     * @return the path of the file
+     * @throws UnfinishedException if that fails; the snapshot must not be installed
+     */
+    String keepUnconfirmed(long queue, long sequence, byte[] body);
 }

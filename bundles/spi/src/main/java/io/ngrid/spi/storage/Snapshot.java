@@ -49,7 +49,8 @@ public interface Snapshot extends AutoCloseable {
      * Verifies all files. Thread-safe; may run concurrently with {@link #read}.
      *
      * @param reading called before each file is read; may throw to abort
-     * @throws CorruptionException if a file is corrupt
+     * @throws CorruptionException if the checkpoint is corrupt
+     * @throws UnfinishedException if files of queues are damaged; their repair has started [D6]
      * @throws StorageException if that fails
      */
     void verify(Consumer<String> reading);

@@ -1,5 +1,7 @@
 package io.ngrid.transport.wire;
 
+import io.ngrid.spi.message.BodyResponse;
+import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
@@ -157,7 +159,14 @@ final class Layouts {
                                 .u8(value.outcome().code()),
                         in -> new SnapshotAck(
                                 in.epoch(), in.position(), in.number(), in.code(SnapshotAck.Outcome::of))));
-        add(
+        add(FrameType.BODY_REQUEST, BodyRequest.class, new SimpleLayout<>(
+ (value, out) -> out.varint(value.number()).varint(value.queue()).list(value.sequences(), out::varint),
+ in -> new BodyRequest(in.number(), in.number(), in.list(1, in::number))));
+add(FrameType.BODY_RESPONSE, BodyResponse.class, new SimpleLayout<>(
+ (value, out) -> out.varint(value.number()).varint(value.queue()).varint(value.appliedIndex()).varint(value.examined())
+    .list(value.bodies(), body -> out.varint(body.sequence()).bytes(body.bytes())),
+ in -> new BodyResponse(in.number(), in.number(), in.number(), in.number(), in.list(2, () -> new BodyResponse.Body(in.number(), in.bytes())))));
+add(
                 FrameType.CLIENT_REQUEST,
                 ClientRequest.class,
                 new SimpleLayout<>(

@@ -79,7 +79,8 @@ public final class ActionCodec {
         ADD(81, FeatureLevel.COORDINATION, ALONE),
         HOLD(82, FeatureLevel.COORDINATION, ALONE),
         TOUCH(83, FeatureLevel.COORDINATION, ALONE),
-        AWAIT_LOCK(84, FeatureLevel.LOCK_QUEUES, ALONE);
+        AWAIT_LOCK(84, FeatureLevel.LOCK_QUEUES, ALONE),
+        RETURN_DAMAGED(85, FeatureLevel.DAMAGED_ELEMENTS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -180,7 +181,8 @@ public final class ActionCodec {
             case RETRY_ELEMENT -> new ElementAction.Retry(in.string(), in.varint());
             case DELIVER_ELEMENT -> new ElementAction.DeliverNow(in.string(), in.varint());
             case MOVE_ELEMENT -> new ElementAction.Move(in.string(), in.varint(), in.varint(), in.string(), in.bytes());
-            case BULK -> ElementAction.Bulk.read(in);
+            case RETURN_DAMAGED -> new ElementAction.ReturnDamaged(in.string(), in.sequences());
+case BULK -> ElementAction.Bulk.read(in);
             case PAUSE -> new ElementAction.Pause(in.string(), in.bool());
             case PUT_WITH_TTL -> putWithTtl(in);
             case PUT_WITH_EXPIRY ->

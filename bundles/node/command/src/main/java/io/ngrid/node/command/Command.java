@@ -25,6 +25,14 @@ public sealed interface Command {
     record DropElements(String queue) implements Command {}
 
     /**
+     * Sets aside elements of which no reachable member has an intact copy, or reinstates repaired ones [D7]. The leader proposes it without
+     * a session.
+     *
+     * @param created the creation index of the queue
+     */
+    record MarkDamaged(String queue, long created, List<Long> sequences, boolean damaged) implements Command {}
+
+    /**
      * Executes an operation exactly once [S1].
      *
      * @param sequence the operation's sequence in its session, from 1

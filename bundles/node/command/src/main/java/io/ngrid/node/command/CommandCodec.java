@@ -16,6 +16,7 @@ public final class CommandCodec {
     private static final int EXECUTE = 3;
     private static final int BATCH = 4;
     private static final int DROP_ELEMENTS = 5;
+    private static final int MARK_DAMAGED = 6;
 
     /** A batch whose code is also that of a client request, so that one array serves as request and as payload. */
     public static final int SHARED_BATCH = 14;
@@ -76,6 +77,8 @@ public final class CommandCodec {
         } else if (command instanceof Command.DropElements drop) {
             out.u8(DROP_ELEMENTS);
             out.string(drop.queue());
+} else if (command instanceof Command.MarkDamaged mark) {
+out.u8(MARK_DAMAGED); out.string(mark.queue()); out.varint(mark.created()); out.longs(mark.sequences()); out.bool(mark.damaged());
         } else {
             throw new IllegalStateException("no encoding for " + command.getClass());
         }
@@ -108,7 +111,9 @@ public final class CommandCodec {
         } else if (isShared(payload) && level < FeatureLevel.SHARED_BATCHES) {
             throw new IllegalArgumentException(
                     "a shared batch needs feature level " + FeatureLevel.SHARED_BATCHES + ", the cluster has " + level);
-        } else if (command instanceof Command.DropElements && level < FeatureLevel.TOPICS) {
+        } else if (command instanceof Command.MarkDamaged && level < FeatureLevel.DAMAGED_ELEMENTS) {
+throw new IllegalArgumentException("damaged elements need feature level " + FeatureLevel.DAMAGED_ELEMENTS + ", the cluster has " + level);
+} else if (command instanceof Command.DropElements && level < FeatureLevel.TOPICS) {
             throw new IllegalArgumentException(
                     "temporary queues need feature level " + FeatureLevel.TOPICS + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch) {
@@ -187,7 +192,8 @@ public final class CommandCodec {
             case OPEN_SESSION -> new Command.OpenSession(in.uuid(), SettingsCodec.readMember(in), in.varint());
             case CLOSE_SESSION -> new Command.CloseSession(in.uuid());
             case DROP_ELEMENTS -> new Command.DropElements(in.string());
-            case EXECUTE ->
+            case MARK_DAMAGED -> new Command.MarkDamaged(in.string(), in.varint(), in.sequences(), in.bool());
+case EXECUTE ->
                 new Command.Execute(
                         in.uuid(), in.sequence(), in.sequence(), in.sequences(), in.sequences(), ActionCodec.read(in));
             case BATCH, SHARED_BATCH ->

@@ -269,6 +269,29 @@ public sealed interface ElementAction extends Action {
         }
     }
 
+    /**
+     * Takes unreadable elements out of the stored result of a poll or receive, and sets them aside [D7]. A proxy sends it with the sequence
+     * of that operation, and gets the amended result. With any other sequence, it is rejected.
+     */
+    record ReturnDamaged(String queue, List<Long> sequences) implements ElementAction {
+        @Override
+        public long bytes() { return 0; }
+
+        @Override
+        public Opcode opcode() { return Opcode.RETURN_DAMAGED; }
+
+        @Override
+        public Footprint footprint(StateView state) { return Footprint.NONE; }
+
+        @Override
+        public void encodeFields(ByteWriter out) { out.string(queue); out.longs(sequences); }
+
+        @Override
+        public Result execute(Executor executor) {
+            return new Result.Failed(Result.Reason.BAD_COMMAND, "there is no result from which to return elements");
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
         Result execute(Cancel action);

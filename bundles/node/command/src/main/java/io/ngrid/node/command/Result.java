@@ -61,8 +61,18 @@ public sealed interface Result {
      *
      * @param queue creation index of the queue
      * @param sequences in order; empty if the queue was empty
+     * @param orderingKeys from feature level 13, the hash of each element's ordering key, with which it can return to its queue [D7];
+     *     empty if the queue had no keys
      */
-    record Polled(long queue, List<Long> sequences) implements Result {}
+    record Polled(long queue, List<Long> sequences, List<Long> orderingKeys) implements Result {
+
+        /** Replaces the sequence of an element that has returned to its queue, so that the others keep their positions [D7]. */
+        public static final long RETURNED = 0;
+
+        public Polled(long queue, List<Long> sequences) {
+            this(queue, sequences, List.of());
+        }
+    }
 
     /**
      * References to leased elements. Their bodies are read as for {@link Polled}. A retried receive returns only the

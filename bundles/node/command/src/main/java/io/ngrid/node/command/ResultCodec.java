@@ -1,5 +1,7 @@
 package io.ngrid.node.command;
 
+import java.util.List;
+
 /** Binary encoding of a {@link Result}. The codes are stored and sent, so never reuse one. */
 public final class ResultCodec {
     private static final int DONE = 1;
@@ -16,6 +18,7 @@ public final class ResultCodec {
     private static final int LOCKED = 12;
     private static final int OFFERED_EACH = 13;
     private static final int TOUCHED = 14;
+    private static final int POLLED_WITH_KEYS = 15;
 
     private ResultCodec() {}
 
@@ -24,9 +27,10 @@ public final class ResultCodec {
             out.u8(FLAG);
             out.bool(flag.value());
         } else if (result instanceof Result.Polled polled) {
-            out.u8(POLLED);
+            out.u8(polled.orderingKeys().isEmpty() ? POLLED : POLLED_WITH_KEYS);
             out.varint(polled.queue());
             out.longs(polled.sequences());
+ polled.orderingKeys().forEach(out::fixed);
         } else if (result instanceof Result.Previous previous) {
             out.u8(PREVIOUS);
             out.bool(previous.done());
@@ -90,7 +94,12 @@ public final class ResultCodec {
             case DONE -> new Result.Done();
             case FLAG -> new Result.Flag(in.bool());
             case POLLED -> new Result.Polled(in.varint(), in.longs());
-            case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
+            case POLLED_WITH_KEYS -> {
+ long queue = in.varint();
+ List<Long> sequences = in.longs();
+ yield new Result.Polled(queue, sequences, in.list(sequences.size(), ByteReader::fixed));
+ }
+ case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
             case MAP_CREATED -> new Result.MapCreated(in.integer());
             case RECEIVED -> received(in);
             case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());

@@ -46,6 +46,7 @@ public final class ClientCodec {
     private static final int WAKE = 10;
     private static final int PART = 11;
     private static final int RESULTS = 12;
+    private static final int UNREADABLE = 14;
 
     private ClientCodec() {}
 
@@ -190,7 +191,8 @@ public final class ClientCodec {
                 new Response.Answered(
                         in.varint(), AnswerCodec.read(in), in.arrays(), in.remaining() > 0 ? in.varint() : 0);
             case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in), in.string());
-            case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
+            case UNREADABLE -> new Response.Unreadable(in.uuid(), in.varint(), in.sequences());
+case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
             case WAKE -> new Response.Wake(in.string(), in.bool(), in.varint());
             case RESULTS -> new Response.Results(in.uuid(), in.varint(), in.list(in.varint(), ClientCodec::resultRun));
             default -> throw new IllegalArgumentException("unknown client response code " + code);
@@ -220,6 +222,8 @@ public final class ClientCodec {
             writeHeader(out, PART, part.session(), part.sequence());
             out.varint(part.from());
             out.arrays(part.bodies());
+} else if (response instanceof Response.Unreadable unreadable) {
+writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence()); out.longs(unreadable.elements());
         } else if (response instanceof Response.Wake wake) {
             out.u8(WAKE);
             out.string(wake.queue());

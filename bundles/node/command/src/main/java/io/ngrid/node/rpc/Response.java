@@ -34,6 +34,9 @@ public sealed interface Response {
      */
     record Part(UUID session, long sequence, int from, List<byte[]> bodies) implements Response {}
 
+    /** No reachable member can read these elements of a result. The proxy returns them, and then gets the others [D7]. Requires feature level 13. */
+    record Unreadable(UUID session, long sequence, List<Long> elements) implements Response {}
+
     /** A poll was served as a read and found the queue empty. Valid only if the poll was sent exactly once [L1]. */
     record ReadEmpty(UUID session, long sequence) implements Response {}
 

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.group.ReplicatedGroup;
@@ -187,7 +188,10 @@ public final class NodeOperations {
         return submit(result -> requireGroup().checkpoint(index, result));
     }
 
-    /** The current log time, which also advances while nothing is written [T1]. */
+    /** The damaged files of the current group. */
+ public CompletableFuture<Repairs> repairs() { return submit(result -> result.complete(requireGroup().store().repairs())); }
+
+ /** The current log time, which also advances while nothing is written [T1]. */
     public CompletableFuture<Long> logTime() {
         return submit(result -> result.complete(requireGroup().logTime()));
     }

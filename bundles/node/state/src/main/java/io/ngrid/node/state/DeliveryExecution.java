@@ -231,7 +231,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return Objects.requireNonNull(queue.record(id.sequence()));
     }
 
-    private Transition endAttempt(
+    Transition endAttempt(
             QueueState leased, long sequence, DeliveryRecord record, boolean counted, long delay, String reason) {
         QueueState queue = leased.withoutFollowers(sequence, record);
         if (queue.held().inFlight() < leased.held().inFlight()) {
@@ -245,7 +245,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return requeue(queue, sequence, record, attempts, delay, reason);
     }
 
-    private Transition requeue(
+    Transition requeue(
             QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay, String reason) {
         if (isExpired(queue, sequence, record)) {
             // The backoff after an abandoned delivery does not stand for a failure [Q45].

@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Result;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.node.command.Answer;
@@ -21,7 +22,7 @@ final class ElementQueries {
 
     private ElementQueries() {}
 
-    static Answer.Listing list(GridState state, QueueState queue, Query.Listing query) {
+    static Answer list(GridState state, QueueState queue, Query.Listing query) {
         QueueState letters = state.deadLettersOf(queue);
         ElementState wanted = query.state();
         long from = query.sequence();
@@ -29,6 +30,9 @@ final class ElementQueries {
         if (wanted == null) {
             boolean inQueue = queue.contains(from);
             QueueState holder = inQueue ? queue : letters;
+if (holder.damagedCount() > 0 && holder.damagedFrom(from) == from && holder.contains(from)) {
+ return new Answer.Failed(Result.Reason.WRONG_STATE, "element " + from + " of queue " + queue.settings().name() + " " + RejectionMessages.damaged());
+}
             return new Answer.Listing(
                     queue.created(),
                     holder.contains(from)
@@ -76,7 +80,7 @@ final class ElementQueries {
                         .toList();
         return new Answer.Listing(
                 queue.created(),
-                queue.unexpired(sequences, state.time()).stream()
+                queue.deliverable(sequences, state.time()).stream()
                         .map(sequence -> item(state, queue, sequence, ElementState.READY))
                         .toList(),
                 Answer.Listing.END);
@@ -106,7 +110,7 @@ final class ElementQueries {
                 wanted == ElementState.IN_FLIGHT ? queue.leasesFrom(from) : queue.recordsFrom(from);
         for (int scanned = 0; records.hasNext(); scanned++) {
             RecordedElement next = records.next();
-            boolean matches = filter.test(next.record());
+            boolean matches = !next.record().isDamaged() && filter.test(next.record());
             if (scanned == MAX_SCAN || (matches && items.size() == max)) {
                 return new Answer.Listing(queue.created(), items, next.sequence());
             }

@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import java.util.ArrayList;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
@@ -341,14 +342,23 @@ final class QueueExecution implements QueueAction.Handler {
             return Execution.invalid("a poll of " + max + " elements");
         }
         List<Long> next = queue.isBlocked() ? List.of() : queue.inDeliveryOrder(0, Math.min(max, MAX_POLL));
-        List<Long> taken = queue.unexpired(next, now);
+        List<Long> taken = queue.deliverable(next, now);
         if (!taken.isEmpty()) {
             QueueState rest = queue.usesPriorities() || taken.size() < next.size()
                     ? removeEach(queue, taken)
                     : removeLowest(queue, taken.size(), false);
             execution.store(queue, rest.polled(taken.size()));
         }
-        return new Result.Polled(queue.created(), taken);
+        return new Result.Polled(queue.created(), taken, orderingKeys(queue, taken)); }
+
+    private List<Long> orderingKeys(QueueState queue, List<Long> sequences) {
+        if (level < FeatureLevel.DAMAGED_ELEMENTS || queue.orderedCount() == 0) { return List.of(); }
+        List<Long> keys = new ArrayList<>(sequences.size());
+        for (long sequence : sequences) {
+            DeliveryRecord record = queue.record(sequence);
+            keys.add(record == null ? 0 : record.orderingKey());
+        }
+        return keys;
     }
 
     private Result move(QueueState from, QueueState to, QueueAction.Move move) {

@@ -41,7 +41,7 @@ final class Receives {
         }
         QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
         List<Long> ready =
-                queue.unexpired(queue.inDeliveryOrder(0, Math.min(action.max(), DeliveryExecution.MAX_RECEIVE)), now);
+                queue.deliverable(queue.inDeliveryOrder(0, Math.min(action.max(), DeliveryExecution.MAX_RECEIVE)), now);
         for (int i = 0; i < ready.size() && !ended; i++) {
             after = lease(after, ready.get(i), action);
         }
@@ -55,7 +55,7 @@ final class Receives {
             return rejection(action, max);
         }
         QueueState after = queue;
-        for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.unexpired(action.sequences(), now)) {
+        for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.deliverable(action.sequences(), now)) {
             if (hasRoom(max) && after.isReady(sequence) && (!queue.isStrict() || after.readyFrom(0) == sequence)) {
                 after = lease(after, sequence, action);
             }

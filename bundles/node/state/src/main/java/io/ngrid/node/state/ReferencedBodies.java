@@ -1,5 +1,9 @@
 package io.ngrid.node.state;
 
+import java.util.stream.LongStream;
+import java.util.function.LongUnaryOperator;
+import java.util.TreeSet;
+import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.SessionState;
@@ -16,7 +20,7 @@ import java.util.function.LongPredicate;
  * The bodies that a state references: those of queued elements, of their reasons [Q32] and of stored results [S3]. It
  * is indexed by queue, because a checkpoint may ask about every one. Immutable.
  */
-public final class ReferencedBodies {
+public final class ReferencedBodies implements Checkpoints.LiveBodies {
     /** A queue shares its creation index with its dead-letter queue. */
     private final Map<Long, List<QueueState>> queues = new HashMap<>();
 
@@ -42,7 +46,8 @@ public final class ReferencedBodies {
      *
      * @param queue the queue's creation index, or the key of its reasons
      */
-    public LongPredicate of(long queue) {
+    @Override
+public LongPredicate of(long queue) {
         long created = QueueState.createdOf(queue);
         List<QueueState> existing = queues.getOrDefault(created, List.of());
         if (queue != created) {
@@ -51,5 +56,25 @@ public final class ReferencedBodies {
         Set<Long> polled = new HashSet<>();
         polls.getOrDefault(queue, List.of()).forEach(taken -> polled.addAll(taken.sequences()));
         return sequence -> existing.stream().anyMatch(each -> each.contains(sequence)) || polled.contains(sequence);
+    }
+
+    @Override
+    public LongStream between(long queue, long first, long last) {
+        boolean reasons = queue != QueueState.createdOf(queue);
+        TreeSet<Long> polled = new TreeSet<>(Set.of(Long.MAX_VALUE));
+        polls.getOrDefault(queue, List.of()).forEach(taken -> polled.addAll(taken.sequences()));
+        LongUnaryOperator ceiling = from -> {
+            long next = polled.tailSet(from).first();
+            for (QueueState each : queuesOf(QueueState.createdOf(queue))) {
+                next = Math.min(next, reasons ? each.reasonFrom(from) : each.elementFrom(from));
+            }
+            return next;
+        };
+        return LongStream.iterate(ceiling.applyAsLong(first), next -> next <= last && next != Long.MAX_VALUE, next -> ceiling.applyAsLong(next + 1));
+    }
+
+    /** The queue with a creation index and its dead-letter queue, as far as they exist. */
+    public List<QueueState> queuesOf(long created) {
+        return queues.getOrDefault(created, List.of());
     }
 }

@@ -76,4 +76,9 @@ final class RejectionMessages {
     static String truncate(String text) {
         return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }
+
+    /** Completes a sentence whose subject is an element that is set aside [D7]. */
+    static String damaged() {
+        return "is damaged on every reachable node; see ngrid:findings";
+    }
 }

@@ -46,7 +46,7 @@ public final class SavedItems {
         }
         boolean retry = record.status() == DeliveryRecord.Status.RETURNED;
         boolean waits = retry
-                || record.status() == DeliveryRecord.Status.DELAYED
+                || (record.status() == DeliveryRecord.Status.DELAYED && !record.awaitsRepair())
                 || (record.status() == DeliveryRecord.Status.BLOCKED
                         && record.deadline() != DeliveryRecord.NO_DEADLINE
                         && record.deadline() > now);

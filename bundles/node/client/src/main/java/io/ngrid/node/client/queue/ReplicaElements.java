@@ -109,7 +109,7 @@ public final class ReplicaElements implements ElementStore {
             if (attempt == MAX_ATTEMPTS) {
                 throw new NotExecutedException(
                         "this node cannot read element " + next + " of queue " + name + ": " + page.failure.getMessage()
-                                + "; check its files with ngrid:log-verify, or use another node",
+                                + "; the node repairs damage by itself, so try again, or use another node",
                         page.failure);
             }
             catchUp.run();

@@ -29,7 +29,9 @@ final class BodyAssembler {
         return count;
     }
 
-    boolean hasBegun() {
+    void clear() { bodies = List.of(); }
+
+boolean hasBegun() {
         return !bodies.isEmpty();
     }
 

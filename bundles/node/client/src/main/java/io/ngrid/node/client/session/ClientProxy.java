@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A write is QUEUED without a sequence, and then IN_FLIGHT with one sequence until it completes, across leader changes
  * [S3]. A blocking poll, receive or offer that finds no element or no capacity becomes WAITING, again without a sequence.
  * It is QUEUED again by the next wake, or completes when its wait expires [S5]. A call that only waits for its turn is WAITING from its start to its wake.
- * A poll or receive of a queue that looks empty here starts as WAITING too, and is QUEUED by a wake or by the end of its wait. There are no other transitions.
+ * A poll or receive of a queue that looks empty here starts as WAITING too, and is QUEUED by a wake or by the end of its wait. A poll or receive whose elements
+ * were all damaged is QUEUED again [D7]. There are no other transitions.
  */
 public final class ClientProxy {
     private static final long IDLE_NANOS = 3_600_000_000_000L;
@@ -348,7 +349,14 @@ public final class ClientProxy {
                 completer.onElements(write, now);
                 writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
-        } else if (response instanceof Response.ReadEmpty empty) {
+        } else if (response instanceof Response.Unreadable unreadable) {
+ PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
+ if (write != null && write.consumes()) {
+  write.unreadable = write.unreadable.with(unreadable.elements());
+write.parts.clear();
+  writes.resendSoon(write, now);
+ }
+} else if (response instanceof Response.ReadEmpty empty) {
             onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
         } else if (response instanceof Response.Settled settled) {
             PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
@@ -436,7 +444,7 @@ public final class ClientProxy {
             return;
         }
         List<byte[]> bodies = write.parts.finish(lastBodies);
-        if (result.elements().size() != bodies.size()) {
+        if (result.elements().size() != bodies.size() || write.unreadable.outdates(result)) {
             writes.resendLater(write, now); // parts were lost with a connection; the state has the result [S3]
             return;
         }
@@ -453,7 +461,7 @@ public final class ClientProxy {
                     write,
                     new GridClient.WriteResult(received.range(0, kept), bodies.subList(0, kept), write.unsentNanos()));
         } else {
-            completeOrWait(write, new GridClient.WriteResult(result, bodies, write.unsentNanos()));
+            completeOrWait(write, write.unreadable.omitFrom(new GridClient.WriteResult(result, bodies, write.unsentNanos())));
         }
     }
 
@@ -473,12 +481,26 @@ public final class ClientProxy {
 
     private void completeOrWait(PendingWrite write, GridClient.WriteResult result) {
         writes.resendTimer.resetBackoff();
-        if (write.orphaned || write.withdrawn || !write.hasToWait(result) || write.waitEnd() - now <= 0) {
+        if (!write.unreadable.isEmpty() && result.result().isNoOp() && !write.orphaned && !write.withdrawn) {
+ repeat(write);
+} else if (write.orphaned || write.withdrawn || !write.hasToWait(result) || write.waitEnd() - now <= 0) {
             completer.succeed(write, result, now);
         } else if (retired) {
             completer.failSettled(write, closedError(), now);
         } else {
             startWaiting(write);
+        }
+    }
+
+    /** A call that has returned all its elements must not report an empty queue [D7]. */
+    private void repeat(PendingWrite write) {
+        if (retired) {
+            completer.failSettled(write, closedError(), now);
+        } else {
+            long deadline = write.deadline;
+            write.prepareRetry(now, 0, connection.generation());
+            write.deadline = deadline;
+            enqueue(write);
         }
     }
 
@@ -550,6 +572,10 @@ public final class ClientProxy {
             return;
         }
         waiting.remove(call);
+enqueue(call);
+}
+
+private void enqueue(PendingWrite call) {
         call.arrival = ++lastArrival;
         writes.add(call);
         batcher.release();

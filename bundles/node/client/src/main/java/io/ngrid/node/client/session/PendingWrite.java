@@ -61,6 +61,9 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     long wake;
 
     long wakeConnection;
+    /** The elements of its result that the leader cannot read [D7]. */
+    UnreadableElements unreadable = UnreadableElements.NONE;
+
     /** Bodies received so far. */
     final BodyAssembler parts;
     /** Position in the wait list. */
@@ -119,6 +122,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         unansweredAttempts = 0;
         rejection = null;
         refusal = null;
+unreadable = UnreadableElements.NONE;
         needsResend = false;
         wake = wakeNumber;
         wakeConnection = connection;
@@ -131,6 +135,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
      * refused write is replaced in the same way, by an invalid action that no limit applies to.
      */
     Action request() {
+if (!unreadable.isEmpty()) { return unreadable.request(action); }
         if (refusal != null) { // only a receive gets the stored result without its expired leases [Q9]
             return action instanceof DeliveryAction.Leasing receive
                     ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())

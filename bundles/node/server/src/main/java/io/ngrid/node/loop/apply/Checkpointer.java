@@ -33,6 +33,9 @@ public final class Checkpointer {
     private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
     private static final long PUBLISH_RETRY_NANOS = 1_000_000_000L;
 
+/** The minimum time between checkpoints that only rewrite damaged files [D6]. */
+private static final long REPAIR_INTERVAL_NANOS = 1_000_000_000L;
+
     private final Group store;
     private final LongConsumer published;
     private Applier applier;
@@ -42,6 +45,7 @@ public final class Checkpointer {
     private final CheckpointSchedule schedule;
     private final RetryTimer backoff = new RetryTimer();
     private boolean running;
+private long startedNanos;
     private long compactedIndex;
     private boolean compactedForSpace;
     private boolean paused;
@@ -101,6 +105,7 @@ public final class Checkpointer {
     public void bind(Applier applier, GroupLanes lanes) {
         this.applier = applier;
         this.lanes = lanes;
+startedNanos = lanes.nanoTime() - REPAIR_INTERVAL_NANOS;
     }
 
     /** Starts a checkpoint if one is due, and continues compaction as the voters catch up. Event loop only. */
@@ -108,7 +113,9 @@ public final class Checkpointer {
         long index = store.checkpoints().index();
         boolean dirty = schedule.update(state, nowNanos);
         boolean due = isRequested(index, state.appliedIndex()) || schedule.isDue(state, spaceNeeded, nowNanos);
-        if (!running && dirty && !paused && backoff.isDue(nowNanos) && due) {
+        boolean repairs = store.repairs().needsCheckpoint() && nowNanos - startedNanos >= REPAIR_INTERVAL_NANOS;
+if (!running && !paused && backoff.isDue(nowNanos) && ((dirty && due) || repairs)) {
+startedNanos = nowNanos;
             start();
         }
         if (!paused && store.checkpoints().pollUnpinnedFiles()) {
@@ -161,7 +168,7 @@ public final class Checkpointer {
                     .write(
                             frozen.bodies(),
                             out -> StateCodec.write(frozen.state(), out),
-                            new ReferencedBodies(frozen.state())::of);
+                            new ReferencedBodies(frozen.state()));
             written = frozen;
         } catch (UnfinishedException e) {
             recordShortage(e);
@@ -226,7 +233,7 @@ public final class Checkpointer {
                     .write(
                             frozen.bodies(),
                             withDeadline(frozen.state(), now),
-                            new ReferencedBodies(frozen.state())::of);
+                            new ReferencedBodies(frozen.state()));
             store.checkpoints().publish();
         } catch (UnfinishedException e) {
             LOG.warn(

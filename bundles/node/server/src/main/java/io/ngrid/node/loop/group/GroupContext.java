@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.group;
 
+import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.node.loop.apply.StateAgreement;
@@ -27,6 +28,6 @@ record GroupContext(
         StateAgreement agreement,
         ApplyScheduler applier,
         FsyncMonitor fsyncs,
-        ElementReader reader,
+        ElementReader reader, Repairer repairer,
         MemoryBudget memory,
         LeaderRequests.Out clients) {}

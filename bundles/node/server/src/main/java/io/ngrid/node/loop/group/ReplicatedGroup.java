@@ -1,5 +1,11 @@
 package io.ngrid.node.loop.group;
 
+import io.ngrid.node.loop.repair.MetadataDamage;
+import java.util.Objects;
+import io.ngrid.node.loop.repair.HealthyPeers;
+import io.ngrid.node.loop.repair.BackgroundCheck;
+import io.ngrid.node.loop.repair.SnapshotGaps;
+import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.apply.Applier;
@@ -60,7 +66,11 @@ public final class ReplicatedGroup {
     private final Checkpointer checkpointer;
     private final ApplyScheduler applier;
     private final ElementReader reader;
-    private final SnapshotReceiver snapshots;
+    private final HealthyPeers peers;
+private final Repairer repairer;
+private final BackgroundCheck check;
+private final MetadataDamage metadataDamage;
+private final SnapshotReceiver snapshots;
     private final @Nullable RetentionCap retention;
     private final FsyncMonitor fsyncs;
     private final StorageMonitor storage;
@@ -119,12 +129,15 @@ public final class ReplicatedGroup {
         votes = new VoteWriter(store.votes(), lanes, timeoutNanos, this::votePersisted);
         agreement = new StateAgreement(
                 self, configuration, new StateHash(initial.appliedIndex(), initial.hash()), timeoutNanos, now);
-        GroupContext context;
+        peers = new HealthyPeers(timeoutNanos);
+GroupContext context;
         try {
+repairer = new Repairer(self, store, lanes, new GroupRepairHost(state, applier, host), peers, host.integrity(), limits, timeoutNanos);
+check = new BackgroundCheck(store, lanes, timeOptions.wallClock(), Objects.requireNonNull(NodeSettings.STORAGE_CHECK_INTERVAL.in(config)));
+metadataDamage = new MetadataDamage(self, store, peers, check, timeoutNanos, host::handleFailure);
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(
-                    self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader,
-                    memory, clients);
+                    self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, repairer, memory, clients);
             time = new Timekeeper(context, state, replicationCore, timeOptions);
             host.configured(configuration);
         } catch (RuntimeException e) {
@@ -165,6 +178,7 @@ public final class ReplicatedGroup {
         replication.handle(new ReplicationEvent.Disconnected(peer));
         agreement.disconnected(peer);
         memory.disconnected(peer);
+repairer.disconnected(peer, now);
         if (state.role != null) {
             state.role.disconnected(peer, state.now);
         }
@@ -173,6 +187,7 @@ public final class ReplicatedGroup {
     public void received(Member from, Message message, long now) {
         if (message instanceof Heartbeat heartbeat) {
             memory.reported(from, heartbeat.queuesMemoryMax());
+peers.onHeartbeat(from, heartbeat, now);
         }
         router.received(from, message, now);
     }
@@ -182,7 +197,8 @@ public final class ReplicatedGroup {
         if (!state.degraded && !votes.isWriting() && !rollbacks.rejects(from)) {
             state.now = now;
             state.recordContact(from);
-            election.handle(new ElectionEvent.Contact(from));
+            peers.onContact(from, now);
+election.handle(new ElectionEvent.Contact(from));
         }
     }
 
@@ -275,7 +291,7 @@ public final class ReplicatedGroup {
             state.role.requests.storageFull(full.orElse(null));
             state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : null);
         }
-        election.reportDisk(full.isPresent() || storage.isImpaired() || hung, hung, !hung && storage.isSaturated());
+        election.reportDisk(full.isPresent() || storage.isImpaired() || repairer.isStuck() || hung, hung, !hung && storage.isSaturated());
         rollbacks.tick(state().configuration(), state.now);
         if (!state.degraded) {
             if (rollbacks.lacksHistory(state().configuration())) {
@@ -285,6 +301,9 @@ public final class ReplicatedGroup {
         }
         if (!closed && !state.degraded) {
             applier.schedule(); // a checkpoint may evict bodies long before it ends [C2]
+check.tick(state.now);
+repairer.tick(check, state.now);
+metadataDamage.tick(configuration(), state.now);
         }
         if (retention != null && !closed && !state.degraded) {
             state.cappedIndex = retention.update(room.availableBytes(), state.now);
@@ -340,7 +359,8 @@ public final class ReplicatedGroup {
         if (state.role != null) {
             state.role.requests.applied(applied, commands, names, state.now);
         }
-        host.applied(applied, names);
+        repairer.applied(applied, names);
+host.applied(applied, names);
         replication.completeLocalCalls(commands);
     }
 
@@ -400,7 +420,8 @@ public final class ReplicatedGroup {
     public void install(IncomingSnapshot snapshot) {
         stop();
         try {
-            store.install(snapshot);
+            SnapshotGaps.fill(snapshot, store, state(), state.commitIndex);
+store.install(snapshot);
         } finally {
             store.close();
         }
@@ -408,7 +429,8 @@ public final class ReplicatedGroup {
 
     /** Permanently stops voting, acknowledging and leading after a failure [D1]. May be called repeatedly. */
     public void degrade(long now) {
-        election.degrade(now);
+        repairer.stop();
+election.degrade(now);
     }
 
     /** Stops the lanes, flushes the log and closes the files. */
@@ -458,6 +480,8 @@ public final class ReplicatedGroup {
         closed = true;
         votes.cancel();
         applier.stop();
+repairer.stop();
+check.stop();
         lanes.stop();
     }
 

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
@@ -30,7 +31,8 @@ public final class ElementReader {
     private static final int MAX_SPAN = 100;
 
     private static final long RANGE_BYTES = 64 << 10;
-    private static final long RETRY_NANOS = 100_000_000L;
+    private static final byte[] NO_BODY = {};
+private static final long RETRY_NANOS = 100_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(ElementReader.class);
 
     private final Bodies bodies;
@@ -154,7 +156,7 @@ public final class ElementReader {
         private void readFromMemory() {
             while (!isComplete()) {
                 long sequence = sequences.get(found.size());
-                byte[] body = bodies.inMemory(queue, sequence)
+                byte[] body = sequence == Result.Polled.RETURNED ? NO_BODY : bodies.inMemory(queue, sequence)
                         ? bodies.read(queue, sequence)
                         : readAhead.get(queue, sequence);
                 if (body == null) {
@@ -195,7 +197,7 @@ public final class ElementReader {
                     BodyFilter filter = consecutive ? BodyFilter.ALL : ReadAhead.filter(priorityAt(at - 1));
                     range = bodies.readAhead(queue, sequence, RANGE_BYTES, filter);
                 }
-                byte[] body = range.get(sequence);
+                byte[] body = sequence == Result.Polled.RETURNED ? NO_BODY : range.get(sequence);
                 add(body != null ? body : bodies.read(queue, sequence));
             }
         }

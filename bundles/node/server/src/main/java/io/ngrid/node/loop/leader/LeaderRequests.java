@@ -116,14 +116,14 @@ public final class LeaderRequests {
             GridState initialState,
             Log log,
             Out out,
-            ElementReader bodies) {
+            ElementReader bodies, BodyRepair repair) {
         this.noOpIndex = noOpIndex;
         this.sessions = sessions;
         this.limiter = limiter;
         this.state = initialState;
         this.log = log;
         this.out = out;
-        responses = new ResponseSender(limits, out, bodies, new ResponseSender.ResultRetention() {
+        responses = new ResponseSender(limits, out, bodies, repair, new ResponseSender.ResultRetention() {
             @Override
             public boolean isAwaited(UUID session, long sequence) {
                 return !ended && state.hasResult(session, sequence);
@@ -378,7 +378,12 @@ public final class LeaderRequests {
         wakes.dispatch(state, now);
     }
 
-    /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
+    /** Proposes a command of the leader itself, unless a transfer holds the writes. */
+ public void proposeInternal(Command command) {
+  if (ready && !gate.isHolding()) { proposals.add(Proposal.internal(new UUID(0, 0), CommandCodec.encode(command))); }
+ }
+
+ /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
     private void closeExpiredSessions(long now) {
         for (UUID session : sessions.pollExpired(state, now)) {
             proposals.add(Proposal.internal(session, CommandCodec.encode(new Command.CloseSession(session))));

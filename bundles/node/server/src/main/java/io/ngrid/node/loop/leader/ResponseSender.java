@@ -50,10 +50,12 @@ final class ResponseSender {
     private final SizeLimits limits;
     private final LeaderRequests.Out out;
     private final ElementReader bodies;
-    private final ResultRetention retention;
+    private final BodyRepair repair;
+private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
 
-    ResponseSender(SizeLimits limits, LeaderRequests.Out out, ElementReader bodies, ResultRetention retention) {
+    ResponseSender(SizeLimits limits, LeaderRequests.Out out, ElementReader bodies, BodyRepair repair, ResultRetention retention) {
+this.repair = repair;
         this.limits = limits;
         this.out = out;
         this.bodies = bodies;
@@ -163,7 +165,12 @@ final class ResponseSender {
                         queue.respond(new Response.Executed(session, sequence, result, List.of()), () -> {});
                         return;
                     }
-                    if (retention.isAwaited(session, sequence)) {
+                    if (e instanceof CorruptionException) {
+ repair.fetch(result.elementQueue(), rest, lost -> repaired(queue.to, session, sequence, result, from, lost));
+ queue.onSent(); // other responses do not wait for the repair
+ return;
+}
+if (retention.isAwaited(session, sequence)) {
                         throw e; // this node is faulty [D2]; the proxy gets the same elements from another one
                     }
                     LOG.debug("the bodies of an abandoned poll were already released: {}", e.getMessage());
@@ -171,7 +178,17 @@ final class ResponseSender {
                 });
     }
 
-    /**
+    private void repaired(Member to, UUID session, long sequence, Result result, int from, List<Long> lost) {
+ if (!retention.hasElements(result)) {
+  out.respond(to, new Response.Executed(session, sequence, result, List.of()));
+ } else if (lost.isEmpty()) {
+  enqueue(to, queue -> sendPart(queue, session, sequence, result, from));
+ } else {
+  out.respond(to, new Response.Unreadable(session, sequence, lost));
+ }
+ }
+
+ /**
      * Answers a read from a state.
      *
      * @param index the commit index that was recorded for the read [L1]
@@ -202,9 +219,7 @@ final class ResponseSender {
                         sendElements(queue, read, elements);
                     } else {
                         queue.respond(new Response.Answered(read.read(), answer, List.of(), index), () -> {});
-                    }
-                },
-                e -> readFailed(queue, read, e));
+                    } }, e -> readFailed(queue, read, reasons.key(), reasons.numbers(), e));
     }
 
     private void sendElements(NodeQueue queue, Request.Read read, Answer.WithBodies elements) {
@@ -215,17 +230,19 @@ final class ResponseSender {
                 found -> {
                     queue.respond(new Response.Answered(read.read(), elements.first(found.size()), found), () -> {});
                 },
-                e -> readFailed(queue, read, e));
+                e -> readFailed(queue, read, elements.queue(), elements.sequences(), e));
     }
 
-    private static void readFailed(NodeQueue queue, Request.Read read, StorageException e) {
-        if (e instanceof CorruptionException) {
-            throw e; // [D2]; a body that was merely released is not corruption
-        }
-        queue.respond(
-                new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage())),
-                () -> {});
-    }
+    /** The proxy repeats the read. By then the bodies are released, repaired or set aside. */
+ private void readFailed(NodeQueue queue, Request.Read read, long key, List<Long> sequences, StorageException e) {
+  Response retry = new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage()));
+  if (e instanceof CorruptionException) {
+   repair.fetch(key, sequences, lost -> out.respond(queue.to, retry));
+   queue.onSent();
+  } else {
+   queue.respond(retry, () -> {});
+  }
+ }
 
     private void enqueue(Member to, Consumer<NodeQueue> answer) {
         NodeQueue queue = queues.computeIfAbsent(to, NodeQueue::new);

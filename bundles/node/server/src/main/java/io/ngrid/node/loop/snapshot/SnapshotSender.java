@@ -208,7 +208,7 @@ public final class SnapshotSender {
         sendNext(transfer, now);
     }
 
-    /** The local copy may have been corrupted since it was last read. If so, this node must not lead [D2]. */
+    /** The local copy may be damaged. That starts the repair of a queue file [D6], whereas a corrupt checkpoint degrades this node [D2]. */
     private void verify(Transfer transfer, Snapshot snapshot) {
         if (snapshot.index() == verifiedIndex) {
             return; // already verified, so the follower's disk is at fault

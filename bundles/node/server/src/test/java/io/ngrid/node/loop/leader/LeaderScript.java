@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.leader;
 
+import java.util.function.Consumer;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
@@ -109,7 +110,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
                 applier.state(),
                 this,
                 this,
-                new ElementReader(bodies, direct, direct, direct));
+                new ElementReader(bodies, direct, direct, direct), (queue, sequences, done) -> repairs.add(done));
     }
 
     /** A leader whose no-op has been applied. */
@@ -333,4 +334,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
         @Override
         public void stop() {}
     }
+
+/** The callbacks of the repairs that the leader has started. */
+final List<Consumer<List<Long>>> repairs = new ArrayList<>();
 }

@@ -268,6 +268,16 @@ public record DeliveryRecord(
                 status, attempts, receipt, deadline, node, ttlExempt, deadLetter, orderingKey, changed, lastError);
     }
 
+    /** Whether the element is set aside [D7]. Its lease or delay runs as usual, but it does not become ready. */
+    public boolean isDamaged() { return options.damaged(); }
+
+    public DeliveryRecord withDamage(boolean damaged) { return with(options.withDamage(damaged)); }
+
+    /** The record of a damaged element that would otherwise be ready: it is delayed without a deadline. */
+    DeliveryRecord awaitingRepair() { return waiting(Status.DELAYED, NO_DEADLINE); }
+
+    public boolean awaitsRepair() { return status == Status.DELAYED && deadline == NO_DEADLINE; }
+
     /** Whether it is ready and has a priority that affects its delivery [Q38]. */
     boolean isRanked() {
         return options.priority() != OfferOptions.DEFAULT_PRIORITY && status == Status.READY && deadLetter == null;

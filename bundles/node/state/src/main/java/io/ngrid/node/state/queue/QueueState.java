@@ -62,18 +62,9 @@ public final class QueueState {
             @Nullable String deadLetters,
             @Nullable String origin,
             @Nullable Provenance provenance) {
-        if (head < 1
-                || tail < head
-                || tail
-                                - head
-                                + deliveries.early().count()
-                                + deliveries.records().options().ranked()
-                                + deliveries.held().all()
-                        > settings.capacity()) {
-            throw new IllegalStateException("queue " + settings.name() + " of capacity " + settings.capacity()
-                    + " would have its head at " + head + " and its tail at " + tail + ", and "
-                    + deliveries.held().all() + " elements in flight or waiting");
-        }
+        if (head < 1 || tail < head) {
+throw new IllegalStateException("queue " + settings.name() + " would have its head at " + head + " and its tail at " + tail);
+}
         this.created = created;
         this.settings = settings;
         this.head = head;
@@ -235,9 +226,9 @@ public final class QueueState {
         return Math.min(readyFrom(sequence), firstRecord == null ? Long.MAX_VALUE : firstRecord.key);
     }
 
-    /** The number of elements that fit without dropping any. */
+    /** The number of elements that fit without dropping any. Elements that return from a poll can exceed the capacity [D7]. */
     public long room() {
-        return settings.capacity() - totalSize();
+        return Math.max(0, settings.capacity() - totalSize());
     }
 
     /** Whether elements with the given total size fit without dropping any. */
@@ -259,15 +250,14 @@ public final class QueueState {
     }
 
     /**
-     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q24], or strict and blocked by an unfinished
-     * delivery [Q6].
+     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q24], or strict and blocked by an unfinished delivery [Q6] or a damaged element [D7].
      */
     public long available() {
         return isBlocked() ? 0 : size();
     }
 
     public boolean isBlocked() {
-        return isPaused() || (isStrict() && deliveries.isBusy());
+        return isPaused() || (isStrict() && (deliveries.isBusy() || (damagedCount() > 0 && damagedFrom(0) < readyFrom(0))));
     }
 
     public boolean isStrict() {
@@ -365,8 +355,14 @@ public final class QueueState {
         return first == null ? Long.MAX_VALUE : first.key;
     }
 
+    /** Omits the ready elements that must not be delivered: expired ones, and those that follow a damaged one in a strict queue. */
+    public List<Long> deliverable(List<Long> sequences, long time) {
+        long end = isStrict() ? damagedFrom(0) : Long.MAX_VALUE;
+        return unexpired(end == Long.MAX_VALUE ? sequences : sequences.stream().filter(sequence -> sequence < end).toList(), time);
+    }
+
     /** Omits the elements whose own time to live ends by the given time. Returns the same list if the queue has none. */
-    public List<Long> unexpired(List<Long> sequences, long time) {
+    private List<Long> unexpired(List<Long> sequences, long time) {
         return firstExpired(time) == Long.MAX_VALUE
                 ? sequences
                 : sequences.stream()
@@ -694,8 +690,9 @@ public final class QueueState {
                 created, settings, first + count, tail, offered, polled, changed, deadLetters, origin, provenance);
     }
 
-    /** Makes an element ready again at its original position [Q5]. */
+    /** Makes an element ready again at its original position [Q5], unless it is damaged [D7]. */
     public QueueState ready(long sequence, DeliveryRecord record) {
+if (record.isDamaged()) { return withHeld(sequence, record.awaitingRepair()); }
         DeliveryState changed = deliveries.with(sequence, record);
         if (record.isRanked()) {
             return with(changed);
@@ -711,6 +708,27 @@ public final class QueueState {
         }
         return new QueueState(
                 created, settings, begin, tail, offered, polled, changed, deadLetters, origin, provenance);
+    }
+
+    // ---- damaged elements [D7]
+
+    public long damagedCount() { return deliveries.records().waits().damaged().count(); }
+
+    /** The lowest element at or above a sequence that is set aside; {@link Long#MAX_VALUE} if there is none. */
+    public long damagedFrom(long sequence) { return deliveries.records().waits().damaged().ceiling(sequence); }
+
+    /** Sets aside an element of this queue. */
+    public QueueState setAside(long sequence) {
+        DeliveryRecord damaged = Objects.requireNonNullElse(record(sequence), DeliveryRecord.offered(0, 0)).withDamage(true);
+        return taken(sequence, damaged.status() == DeliveryRecord.Status.READY ? damaged.awaitingRepair() : damaged);
+    }
+
+    /** Takes a polled element back. It precedes the other elements of its ordering key, except one that is already in flight. */
+    public QueueState unpolled(long sequence, DeliveryRecord record) {
+        OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
+        DeliveryRecord active = key == null ? null : record(key.active());
+        QueueState after = insert(sequence, record).polled(-1);
+        return key == null || active == null || active.status() == DeliveryRecord.Status.IN_FLIGHT ? after : after.taken(key.active(), active.blocked());
     }
 
     // ---- other updates
@@ -862,6 +880,9 @@ public final class QueueState {
     public long nextReason() {
         return deliveries.records().reasons().last() + 1;
     }
+
+    /** The lowest number of a stored reason at or above the given one; {@link Long#MAX_VALUE} if there is none. */
+    public long reasonFrom(long number) { return deliveries.records().reasons().live().ceiling(number); }
 
     public boolean hasReason(long number) {
         return deliveries.records().reasons().live().contains(number);
@@ -1017,7 +1038,7 @@ public final class QueueState {
         OrderingKeys.Key key = deliveries.ordering().get(orderingKey);
         long next = key == null ? 0 : key.next(true);
         DeliveryRecord record = key == null || next <= key.last() ? null : record(next);
-        return record != null && record.blockedOnlyFrom() <= now && expiry(next, record) > now ? next : 0;
+        return record != null && !record.isDamaged() && record.blockedOnlyFrom() <= now && expiry(next, record) > now ? next : 0;
     }
 
     /** Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. */

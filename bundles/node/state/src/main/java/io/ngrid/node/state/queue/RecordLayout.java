@@ -17,6 +17,10 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
     private static final int LEASE_EXPIRED = 64;
     private static final int FOR_CLIENT = 128;
     private static final int LOSSES_SHIFT = 8;
+
+    /** A flag in the column of the priority. */
+    private static final int DAMAGED = 16;
+
     private static final DeadLetter ALIVE = new DeadLetter("", 0, 0, 0);
 
     @Override
@@ -44,7 +48,8 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         row.number(record.receipt());
         row.string(record.node());
         row.number(record.orderingKey());
-        row.number(record.options().priority() ^ ElementOptions.NONE.priority()); // a column of zeros takes no space
+        // A column of zeros takes no space.
+row.number((record.options().priority() ^ ElementOptions.NONE.priority()) | (record.isDamaged() ? DAMAGED : 0));
         row.number(
                 record.options().expires() == DeliveryRecord.NO_DEADLINE
                         ? 0
@@ -64,7 +69,8 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         long receipt = row.number();
         String node = row.string();
         long orderingKey = row.number();
-        long priority = row.number() ^ ElementOptions.NONE.priority();
+        long options = row.number();
+long priority = (options & ~DAMAGED) ^ ElementOptions.NONE.priority();
         long expires = row.number();
         if (priority < 0 || priority > OfferOptions.MAX_PRIORITY) {
             throw new IllegalArgumentException("unknown priority " + priority);
@@ -84,7 +90,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
                 (flags & TTL_EXEMPT) != 0,
                 letter,
                 orderingKey,
-                ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires),
+                ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires).withDamage((options & DAMAGED) != 0),
                 LastError.of(
                         letter == null ? reasonNumber : 0,
                         (flags & LEASE_EXPIRED) != 0,

@@ -8,30 +8,36 @@ import io.ngrid.node.collect.SequenceTree.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Backlog} needs to find the oldest element without a scan [Q20]. It affects no result. Immutable.
+ * Finds waiting elements without a scan: the oldest one for {@link Backlog} [Q20], and the damaged ones [D7]. Immutable.
  *
  * @param retrying the elements that wait for a retry; derived from the records
  * @param dueTimes for each element whose delay has ended, the log time at which it did
+ * @param damaged the elements that are set aside; derived from the records
  */
-record WaitIndex(SequenceSet retrying, PackedMap<Long> dueTimes) {
+record WaitIndex(SequenceSet retrying, PackedMap<Long> dueTimes, SequenceSet damaged) {
     static final WaitIndex NONE =
-            new WaitIndex(SequenceSet.NONE, new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))));
+            new WaitIndex(SequenceSet.NONE, new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))), SequenceSet.NONE);
 
     long memoryBytes() {
-        return retrying.memoryBytes() + dueTimes.memoryBytes();
+        return retrying.memoryBytes() + dueTimes.memoryBytes() + damaged.memoryBytes();
     }
 
     /** Accounts for a change of a record. */
     WaitIndex changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
         boolean retries = after != null && after.isRetrying();
-        if (retries == (before != null && before.isRetrying())) {
-            return this;
-        }
-        return new WaitIndex(retries ? retrying.with(sequence, 1) : retrying.without(sequence, 1), dueTimes);
-    }
+        WaitIndex index = retries == (before != null && before.isRetrying()) ? this
+ : new WaitIndex(retries ? retrying.with(sequence, 1) : retrying.without(sequence, 1), dueTimes, damaged);
+ return index.withDamageChanged(sequence, before, after);
+ }
+
+ WaitIndex withDamageChanged(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+ boolean isDamaged = after != null && after.isDamaged();
+ return isDamaged == (before != null && before.isDamaged()) ? this
+ : new WaitIndex(retrying, dueTimes, isDamaged ? damaged.with(sequence, 1) : damaged.without(sequence, 1));
+ }
 
     WaitIndex withDueTime(long sequence, long time) {
-        return new WaitIndex(retrying, dueTimes.with(sequence, time));
+        return new WaitIndex(retrying, dueTimes.with(sequence, time), damaged);
     }
 
     /** Forgets the due times of consecutive elements that leave the queue. */
@@ -42,6 +48,6 @@ record WaitIndex(SequenceSet retrying, PackedMap<Long> dueTimes) {
                 next = rest.ceiling(next.key)) {
             rest = rest.without(next.key);
         }
-        return new WaitIndex(retrying, rest);
+        return new WaitIndex(retrying, rest, damaged);
     }
 }
