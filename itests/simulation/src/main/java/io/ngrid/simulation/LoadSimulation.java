@@ -220,18 +220,6 @@ final class LoadSimulation {
 
     private Simulation.Outcome outcome(@Nullable Violation violation) {
         long answered = sum(caller -> caller.completed + caller.notExecuted);
-        return new Simulation.Outcome(
-                plan.seed(),
-                cluster.time().now(),
-                1,
-                answered + sum(caller -> caller.unknown),
-                answered,
-                ElectionStats.Sample.NONE,
-                Set.of(),
-                Set.of(),
-                cluster.trace().digest(),
-                violation == null ? null : violation.rule(),
-                violation == null ? null : violation.getMessage(),
-                violation == null ? List.of() : cluster.trace().last());
+        return Simulation.Outcome.of(plan.seed(), cluster, 1, answered + sum(caller -> caller.unknown), answered, violation);
     }
 }

@@ -48,6 +48,9 @@ final class SimulatedCluster {
     /** Whether power cuts may lose acknowledged writes. */
     boolean mayLoseWrites;
 
+/** Whether the files of queues are damaged on purpose. */
+boolean hasDamagedElements;
+
     /** The size limits of the nodes that start from now on. */
     SizeLimits limits = SizeLimits.DEFAULT;
 

@@ -1,5 +1,6 @@
 package io.ngrid.simulation;
 
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -280,7 +281,11 @@ final class SimulatedNode {
             clearDamage();
         }
         NodeEngine running = engine;
-        NodeStatus status = running == null ? null : running.status();
+        // A repair would otherwise hide a missing fsync.
+if (!diskFault && !cluster.hasDamagedElements && (integrity().repairedFiles() > 0 || !integrity().isIntact())) {
+ cluster.monitor().fail("[D2]", id() + " finds damage without a disk fault: " + integrity());
+}
+NodeStatus status = running == null ? null : running.status();
         if (status != null && status != checkedStatus) {
             checkedStatus = status;
             storage = status.storageId();
@@ -510,7 +515,9 @@ final class SimulatedNode {
         return Objects.requireNonNull(engine).watch();
     }
 
-    MemoryDisk disk() {
+    Integrity integrity() { return engine == null ? Integrity.NONE : engine.integrity(); }
+
+MemoryDisk disk() {
         return disk;
     }
 

@@ -43,7 +43,7 @@ public final class Repairer {
 
     private static final Logger LOG = LoggerFactory.getLogger(Repairer.class);
 
-    /** For this many election timeouts after damage is found, the node waits for absent voters, so that a reconnect reorders nothing. */
+    /** The node waits this many election timeouts for a voter that cannot be asked, so that a reconnect reorders nothing. */
     private static final int GRACE_TIMEOUTS = 3;
 
     /** A peer that is healthy, but does not answer within this many election timeouts, counts as absent. */
@@ -71,7 +71,11 @@ public final class Repairer {
     private final List<Runnable> retries = new ArrayList<>();
 
     private long discoveries;
-    private long discoveredNanos;
+    
+/** Whether the last unsuccessful fetch has missed a voter, and the last time at which all voters could probably be asked. */
+private boolean missedVoter;
+
+private long allVotersNanos;
     private long arrivals;
     private boolean leads;
     private boolean roundRequested;
@@ -94,7 +98,7 @@ public final class Repairer {
         graceNanos = GRACE_TIMEOUTS * timeoutNanos;
         filesRepairedBefore = integrity.repairedFiles;
         nextTickNanos = lanes.nanoTime();
-        discoveredNanos = nextTickNanos;
+        allVotersNanos = nextTickNanos;
     }
 
     public void received(Member from, BodyRequest request) {
@@ -144,6 +148,7 @@ public final class Repairer {
         List<Repairs.DamagedFile> files = repairs.files();
         if (running == null && files.isEmpty() && setAside.count() == 0) {
             completed = new Round(files);
+missedVoter = false;
         } else if (running == null && (roundRequested || backoff.isDue(now))) {
             if (roundRequested) {
                 backoff.succeeded();
@@ -158,7 +163,7 @@ public final class Repairer {
     private void noteChanges(long now) {
         long found = repairs.discoveries();
         roundRequested |= found != discoveries || peers.arrivals() != arrivals || host.isLeader() != leads;
-        discoveredNanos = found != discoveries ? now : discoveredNanos;
+        if (!missedVoter && votersExcept(peers.all(now)).isEmpty()) { allVotersNanos = now; }
         discoveries = found;
         arrivals = peers.arrivals();
         leads = host.isLeader();
@@ -232,9 +237,8 @@ public final class Repairer {
 
     /** Whether it is useless to wait for other voters. */
     private boolean isFinal(BodyExchange.Fetched fetched) {
-        long now = lanes.nanoTime();
-        noteChanges(now);
-        return votersExcept(fetched.answered()).isEmpty() || now - discoveredNanos >= graceNanos;
+        missedVoter = !votersExcept(fetched.answered()).isEmpty();
+return !missedVoter || lanes.nanoTime() - allVotersNanos >= graceNanos;
     }
 
     /** Reads files on a lane, and continues on the event loop. A shortage repeats the step [D3]. */

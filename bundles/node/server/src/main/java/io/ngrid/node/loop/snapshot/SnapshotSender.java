@@ -223,7 +223,8 @@ public final class SnapshotSender {
         });
         verifyTask.start(
                 reading -> {
-                    snapshot.verify(reading);
+                    try { snapshot.verify(reading); } catch (UnfinishedException e) { // a later attempt can succeed, so the lane has not failed
+ result.completeExceptionally(e); }
                     return snapshot;
                 },
                 result);
