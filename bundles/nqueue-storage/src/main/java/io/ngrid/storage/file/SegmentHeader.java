@@ -37,10 +37,12 @@ public record SegmentHeader(long owner, long seed, long number, long base, long 
 
     public static @Nullable SegmentHeader read(DiskFile file) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        if (file.read(bytes, 0) < BYTES) {
-            return null;
-        }
-        bytes.flip();
+        return file.read(bytes, 0) < BYTES ? null : decode(bytes.array());
+    }
+
+    /** Returns null if the bytes are not a valid header. */
+    public static @Nullable SegmentHeader decode(byte[] header) {
+        ByteBuffer bytes = ByteBuffer.wrap(header);
         boolean valid = bytes.getLong() == MAGIC
                 && bytes.getInt(BYTES - Integer.BYTES) == Checksum.of(bytes.array(), 0, BYTES - Integer.BYTES);
         return valid

@@ -71,8 +71,12 @@ public record SplicedLayout(long logSegment, long logBytes, long length, long ke
     /** Returns null if the file does not begin with a valid header of this kind. */
     static @Nullable SplicedLayout read(DiskFile file) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        boolean valid = file.read(bytes, 0) == BYTES
-                && bytes.flip().getLong() == MAGIC
+        return file.read(bytes, 0) < BYTES ? null : decode(bytes.array());
+    }
+
+    static @Nullable SplicedLayout decode(byte[] header) {
+        ByteBuffer bytes = ByteBuffer.wrap(header);
+        boolean valid = bytes.getLong() == MAGIC
                 && bytes.getInt(CRC_OFFSET) == Checksum.of(bytes.array(), 0, CRC_OFFSET);
         return valid
                 ? new SplicedLayout(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong())

@@ -8,6 +8,7 @@
  *   <li>{@link UnsyncedSegments} tracks the sealed segments that still need an fsync.
  *   <li>{@link SegmentCompactor} compacts segments with few live elements, using {@link SegmentCopy}.
  *   <li>{@link QueueRecovery} truncates a torn tail and reports corruption.
+ *   <li>{@link IntactRecords} reads a segment that may be damaged, using {@link RecordSearch}.
  *   <li>{@link ListedElements} streams the elements of a checkpointed segment.
  * </ul>
  *
