@@ -377,4 +377,12 @@ final class GroupModel {
             throw new UncheckedIOException(e);
         }
     }
+
+/** Opens a disk whose checkpoint has the current state, without reading its bodies. */
+ void reopen(MemoryDisk damaged) {
+  disk = damaged;
+  storage = NodeStorage.open(disk, options, random);
+  group = storage.openGroup();
+  group.repairs().opened(liveBodies());
+ }
 }

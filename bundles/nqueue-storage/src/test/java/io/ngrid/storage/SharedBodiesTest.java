@@ -303,10 +303,8 @@ class SharedBodiesTest {
 
         model.disk.delete(link);
         assertThat(verify(model.disk)).noneMatch(file -> file.verdict() == Verdict.LEFT_OVER);
-        assertThatThrownBy(() -> model.recover(model.disk))
-                .isInstanceOf(CorruptionException.class)
-                .hasMessageContaining(link)
-                .hasMessageContaining("missing");
+        model.reopen(model.disk);
+assertThat(model.group.repairs().files()).singleElement().satisfies(file -> assertThat(file.damage()).contains(link, "missing"));
     }
 
     private long lastLogFileBytes() {

@@ -34,7 +34,7 @@ final class DamagedQueue {
     private static final long MILLI = 1_000_000;
     private static final long TIMEOUT_NANOS = 60 * SimulatedCluster.SECOND;
     private static final int KEYS = 5;
-    private static final int BACKLOG = 120;
+    private static final int BACKLOG = 50;
 
     final String name;
 
@@ -63,7 +63,7 @@ final class DamagedQueue {
         this.random = random;
         name = "damaged-" + order.ordinal();
         leases = random.nextBoolean();
-        maxPadding = (int) Plan.pick(random, 20, 300, 1_500);
+        maxPadding = (int) Plan.pick(random, 100, 600, 3_000);
         lastValue = (order.ordinal() + 1) * 1_000_000L;
         // A limit of one delivery shows any attempt that damage has used up, and a full queue must still take an element back.
         QueueSettings settings = new QueueSettings(name, "bytes", List.of(), Plan.pick(random, BACKLOG + 10, Long.MAX_VALUE), FullPolicy.REJECT)
@@ -87,7 +87,7 @@ final class DamagedQueue {
             if (((Result.OfferedEach) done.result()).offers().isEmpty()) {
                 values.forEach(outstanding::remove);
             }
-            cluster.time().after(50 * MILLI, 300 * MILLI, this::produce);
+            cluster.time().after(200 * MILLI, 700 * MILLI, this::produce);
         });
     }
 
@@ -97,7 +97,7 @@ final class DamagedQueue {
     }
 
     private void consume() {
-        Runnable next = () -> cluster.time().after(10 * MILLI, 100 * MILLI, this::consume);
+        Runnable next = () -> cluster.time().after(20 * MILLI, 300 * MILLI, this::consume);
         if (outstanding.size() <= backlog) {
             next.run();
         } else if (random.nextInt(10) == 0) {

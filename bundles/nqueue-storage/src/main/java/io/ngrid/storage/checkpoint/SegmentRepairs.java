@@ -153,7 +153,7 @@ public final class SegmentRepairs implements Repairs {
                 return body;
             }
             if (store.find(sequence) == segment) {
-                throw new CorruptionException(segment.path(), segment.offsetNear(sequence), "element " + sequence + " is damaged");
+                throw segment.damagedElement(sequence);
             }
         }
         return null;

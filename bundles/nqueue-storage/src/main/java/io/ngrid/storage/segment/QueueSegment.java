@@ -607,8 +607,8 @@ gaps += reader.kind() == Records.GAP ? 1 : 0;
         return size;
     }
 
-    /** The offset from which a read seeks an element. */
-    public long offsetNear(long sequence) { return offsets.floor(sequence, SegmentHeader.BYTES); }
+    /** Reports an element of which this node has no intact copy, with the offset from which a read seeks it. */
+ public CorruptionException damagedElement(long sequence) { return corruption(offsets.floor(sequence, SegmentHeader.BYTES), "element " + sequence + " is damaged"); }
 
     /** Receives the elements of a segment. */
     public interface ElementVisitor {

@@ -134,7 +134,7 @@ GroupContext context;
         try {
 repairer = new Repairer(self, store, lanes, new GroupRepairHost(state, applier, host), peers, host.integrity(), limits, timeoutNanos);
 check = new BackgroundCheck(store, lanes, timeOptions.wallClock(), Objects.requireNonNull(NodeSettings.STORAGE_CHECK_INTERVAL.in(config)));
-metadataDamage = new MetadataDamage(self, store, peers, check, timeoutNanos, host::handleFailure);
+metadataDamage = new MetadataDamage(self, store, peers, check, config.heartbeat().toNanos(), host::handleFailure);
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(
                     self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, repairer, memory, clients);

@@ -17,22 +17,25 @@ public final class MetadataDamage {
     /** A checkpoint or the log's compaction may remove the damaged file. */
     private static final long RECHECK_NANOS = 60_000_000_000L;
 
-    private final Member self;
+    /** Within this many heartbeats, a voter confirms its damage, and the others learn that it is degraded. */
+private static final int TURN_HEARTBEATS = 20;
+
+private final Member self;
     private final Group store;
     private final HealthyPeers peers;
     private final BackgroundCheck check;
-    private final long timeoutNanos;
+    private final long turnNanos;
     private final Consumer<Throwable> degrade;
     private long neededNanos;
     private long checkedNanos;
     private boolean dispensable;
 
-    public MetadataDamage(Member self, Group store, HealthyPeers peers, BackgroundCheck check, long timeoutNanos, Consumer<Throwable> degrade) {
+    public MetadataDamage(Member self, Group store, HealthyPeers peers, BackgroundCheck check, long heartbeatNanos, Consumer<Throwable> degrade) {
         this.self = self;
         this.store = store;
         this.peers = peers;
         this.check = check;
-        this.timeoutNanos = timeoutNanos;
+        this.turnNanos = TURN_HEARTBEATS * heartbeatNanos;
         this.degrade = degrade;
     }
 
@@ -41,8 +44,8 @@ public final class MetadataDamage {
         checkedNanos = damaged ? checkedNanos : now;
         neededNanos = damaged && !isNeeded(configuration, now) ? neededNanos : now;
         // The voters wait for different times, because their checks can find damage in the same moment.
-        dispensable = damaged && now - neededNanos > 2 * timeoutNanos * (configuration.allVoters().indexOf(self) + 1);
-        if ((dispensable || now - checkedNanos >= RECHECK_NANOS) && now - checkedNanos >= timeoutNanos && check.verifyMetadata(this::confirm)) {
+        dispensable = damaged && now - neededNanos > turnNanos * (configuration.allVoters().indexOf(self) + 1);
+        if ((dispensable || now - checkedNanos >= RECHECK_NANOS) && now - checkedNanos >= turnNanos && check.verifyMetadata(this::confirm)) {
             checkedNanos = now;
         }
     }

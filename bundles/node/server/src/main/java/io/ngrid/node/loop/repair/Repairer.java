@@ -43,8 +43,8 @@ public final class Repairer {
 
     private static final Logger LOG = LoggerFactory.getLogger(Repairer.class);
 
-    /** The node waits this many election timeouts for a voter that cannot be asked, so that a reconnect reorders nothing. */
-    private static final int GRACE_TIMEOUTS = 3;
+    /** The node waits this long for a voter that cannot be asked, so that a reconnect reorders nothing. */
+    private static final long GRACE_NANOS = 3_000_000_000L;
 
     /** A peer that is healthy, but does not answer within this many election timeouts, counts as absent. */
     private static final int REQUEST_TIMEOUTS = 3;
@@ -65,7 +65,7 @@ public final class Repairer {
     private final IntegrityState integrity;
     private final BodyExchange exchange;
     private final SetAside setAside;
-    private final long graceNanos;
+    
     private final long filesRepairedBefore;
     private final RetryTimer backoff = new RetryTimer();
     private final List<Runnable> retries = new ArrayList<>();
@@ -95,7 +95,7 @@ private long allVotersNanos;
         repairs.opened(new ReferencedBodies(host.state()));
         exchange = new BodyExchange(store, lanes, host, peers, integrity, limits.partBytes(), REQUEST_TIMEOUTS * timeoutNanos);
         setAside = new SetAside(host, host.state());
-        graceNanos = GRACE_TIMEOUTS * timeoutNanos;
+        
         filesRepairedBefore = integrity.repairedFiles;
         nextTickNanos = lanes.nanoTime();
         allVotersNanos = nextTickNanos;
@@ -238,7 +238,7 @@ missedVoter = false;
     /** Whether it is useless to wait for other voters. */
     private boolean isFinal(BodyExchange.Fetched fetched) {
         missedVoter = !votersExcept(fetched.answered()).isEmpty();
-return !missedVoter || lanes.nanoTime() - allVotersNanos >= graceNanos;
+return !missedVoter || lanes.nanoTime() - allVotersNanos >= GRACE_NANOS;
     }
 
     /** Reads files on a lane, and continues on the event loop. A shortage repeats the step [D3]. */
