@@ -28,6 +28,19 @@ final class Cursor {
         return sequence < head || (range != null && sequence <= range.getValue());
     }
 
+    /** Returns the lowest unconsumed sequence at or after the given one. */
+    long nextUnconsumed(long sequence) {
+        long from = Math.max(sequence, head);
+        Map.Entry<Long, Long> range = ranges.floorEntry(from);
+        return range == null ? from : Math.max(from, range.getValue() + 1);
+    }
+
+    /** Returns the lowest consumed sequence after an unconsumed one, or {@link Long#MAX_VALUE}. */
+    long nextConsumed(long unconsumed) {
+        Long first = ranges.higherKey(unconsumed);
+        return first == null ? Long.MAX_VALUE : first;
+    }
+
     /** Marks an unconsumed element as consumed. */
     void consume(long sequence) {
         Map.Entry<Long, Long> before = ranges.floorEntry(sequence);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * A durable, local FIFO queue of byte arrays. By default a change is durable when the call returns, and concurrent
@@ -110,10 +111,35 @@ public final class NQueue implements AutoCloseable {
      */
     static QueueReport verify(Disk disk) throws IOException {
         try (disk) {
-            if (disk.exists(QueueThread.LOCK) && !disk.lock(QueueThread.LOCK)) {
-                throw new ConfigurationException("the queue in " + disk.root() + " is open: close it first");
-            }
+            lockClosed(disk);
             return new QueueVerifier(disk).run();
+        }
+    }
+
+    /**
+     * Reads every intact, unconsumed element of a closed queue, even if its files are damaged, truncated or missing. The files
+     * are not modified. The calling thread must not be interrupted.
+     *
+     * @param directory the queue's directory
+     * @param consumer receives the elements in order, on the calling thread; its exceptions end the call
+     * @return what was read and what is lost
+     * @throws IOException if the directory holds no queue or cannot be read
+     * @throws ConfigurationException if the queue is open
+     * @since 1.10
+     */
+    public static SalvageReport salvage(Path directory, Consumer<Element> consumer) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new NoSuchFileException(directory.toString());
+        }
+        try (Disk disk = NioDisk.readOnly(directory)) {
+            lockClosed(disk);
+            return new QueueSalvage(disk, consumer).run();
+        }
+    }
+
+    private static void lockClosed(Disk disk) throws IOException {
+        if (disk.exists(QueueThread.LOCK) && !disk.lock(QueueThread.LOCK)) {
+            throw new ConfigurationException("the queue in " + disk.root() + " is open: close it first");
         }
     }
 

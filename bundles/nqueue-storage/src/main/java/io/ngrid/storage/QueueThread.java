@@ -1,6 +1,7 @@
 package io.ngrid.storage;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
@@ -382,6 +383,11 @@ final class QueueThread {
             QueueCore opening = QueueCore.open(disk, options, new SecureRandom().nextLong());
             done = true;
             return opening;
+        } catch (CorruptionException e) {
+            CorruptionException advised = new CorruptionException(
+                    e.file(), e.offset(), e.detail() + "; read the intact elements with NQueue.salvage");
+            advised.addSuppressed(e);
+            throw advised;
         } finally {
             if (!done) {
                 disk.close();

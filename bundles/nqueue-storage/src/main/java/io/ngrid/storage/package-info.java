@@ -14,7 +14,7 @@
  *       {@link ElementCache}.
  *   <li>{@link Committer} decides when changes are written and synced.
  *   <li>{@link SegmentReclaimer} frees the space of consumed elements.
- *   <li>{@link QueueVerifier} verifies a closed queue.
+ *   <li>{@link QueueVerifier} verifies a closed queue, and {@link QueueSalvage} reads what is intact in a damaged one.
  * </ul>
  *
  * <p>Tags such as [D3] refer to rules in docs/internals/protocol.md.

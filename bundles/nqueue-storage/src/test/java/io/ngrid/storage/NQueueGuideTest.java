@@ -70,6 +70,19 @@ class NQueueGuideTest {
     }
 
     @Test
+    void salvaged() throws IOException {
+        try (NQueue queue = NQueue.open(directory.resolve("outbox"), NQueueOptions.defaults())) {
+            queue.append(new byte[1]);
+        }
+        try (NQueue target = NQueue.open(directory.resolve("salvaged"), NQueueOptions.defaults())) {
+            SalvageReport report = NQueue.salvage(directory.resolve("outbox"), element -> target.append(element.body()));
+            report.lost().forEach(range -> System.err.println("lost: " + range.first() + "-" + range.last()));
+            assertThat(report.isComplete()).isTrue();
+            assertThat(target.size()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void acceptsLargestElementAndRejectsLargerOne() throws IOException {
         NQueueOptions options = NQueueOptions.defaults().with(Durability.OS);
         try (NQueue queue = NQueue.open(directory.resolve("large"), options)) {
@@ -101,7 +114,7 @@ class NQueueGuideTest {
                 shown.add(normalize(parts[i].substring("java\n".length())));
             }
         }
-        assertThat(shown).hasSize(4).allSatisfy(text -> assertThat(code).contains(text));
+        assertThat(shown).hasSize(5).allSatisfy(text -> assertThat(code).contains(text));
     }
 
     private static String normalize(String text) {

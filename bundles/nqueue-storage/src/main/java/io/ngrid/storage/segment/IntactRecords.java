@@ -99,11 +99,6 @@ public final class IntactRecords {
         return last;
     }
 
-    /** Whether the footer is intact, so that no element followed {@link #last}. */
-    public boolean hasFooter() {
-        return lastKind == Records.FOOTER;
-    }
-
     /** Whether the file ends with a seal, as the last segment of a closed standalone queue does. */
     public boolean endsWithSeal() {
         return lastKind == Records.SEAL && trailingBytes == 0;

@@ -9,6 +9,7 @@ import io.ngrid.storage.file.NioDisk;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
+import io.ngrid.storage.segment.SplicedLayout.Splice;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,6 +62,9 @@ class IntactRecordsTest {
     private final Map<String, byte[]> damaged = new HashMap<>();
     private long length;
 
+    /** Whether the bodies adjoin in the log, as those of a batch do. */
+    private boolean packed;
+
     /** Bodies of 256 bytes or more are spliced, and an empty one stands for a gap. */
     private void write(Form form, long step, List<byte[]> bodies) throws IOException {
         elements.clear();
@@ -79,7 +83,8 @@ class IntactRecordsTest {
         for (byte[] body : bodies) {
             int stored = (int) Records.size(body.length);
             if (form == Form.SPLICED && body.length >= 256) {
-                log.writeBytes(new byte[] {9, 9, 9, (byte) (body.length | 0x80), (byte) (body.length >> 7)});
+                byte[] prefix = {9, 9, 9, (byte) (body.length | 0x80), (byte) (body.length >> 7)};
+                log.writeBytes(packed ? new byte[log.size() == 0 ? 100 : 0] : prefix);
                 splicing.omit(out.offset() + Records.HEADER, body.length, log.size());
                 extents.add(new Extent(sequence, LINK, log.size(), log.size() + body.length));
                 log.writeBytes(body);
@@ -220,6 +225,14 @@ class IntactRecordsTest {
             System.arraycopy(block, 0, content(SEGMENT), 0, block.length);
             assertFindsUnchanged("seed " + seed + ", " + block.length + " bytes");
         }
+    }
+
+    @Test
+    void adjoiningBodiesAreFoundWithoutTheirSplices() throws IOException {
+        packed = true;
+        write(Form.SPLICED, 1, List.of(filler(300), filler(301), filler(302)));
+        damaged.put(SEGMENT, Arrays.copyOf(content(SEGMENT), content(SEGMENT).length - 3 * Splice.BYTES));
+        assertFindsUnchanged("no table");
     }
 
     @Test

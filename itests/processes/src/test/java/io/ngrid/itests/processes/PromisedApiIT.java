@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PromisedApiIT {
     private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
             + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+|jms\\.client\\.[^.]+"
-            + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
+            + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|SalvageReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
 
     @ParameterizedTest
     @EnumSource(
