@@ -37,11 +37,20 @@ public final class NqueueStorageFactory implements StorageFactory {
 
     @Override
     public SavedState saved(Path directory, Consumer<String> reading) {
+        return SavedFiles.open(existing(directory), reading);
+    }
+
+    @Override
+    public SavedState salvage(Path directory, Consumer<String> reading) {
+        return SavedFiles.salvage(existing(directory), reading);
+    }
+
+    private static Disk existing(Path directory) {
         if (!Files.isDirectory(directory)) {
             throw new IllegalArgumentException(directory + (Files.exists(directory) ? " is a file" : " does not exist")
                     + ": specify a backup or a node's data directory");
         }
-        return SavedFiles.open(NioDisk.readOnly(directory), reading);
+        return NioDisk.readOnly(directory);
     }
 
     @Override

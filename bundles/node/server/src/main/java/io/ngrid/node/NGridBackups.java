@@ -3,6 +3,7 @@ package io.ngrid.node;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.backup.ClusterBootstrap;
 import io.ngrid.node.backup.Exporter;
+import io.ngrid.node.backup.Salvage;
 import io.ngrid.node.backup.SavedGrid;
 import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.storage.StorageFactory;
@@ -10,6 +11,7 @@ import io.ngrid.spi.view.Selection;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,23 +29,25 @@ public final class NGridBackups {
      * @param backup the backup, or the data directory of a stopped node
      * @param node the ID of the new node
      * @param dataDirectory the data directory to create; must be missing or empty
-     * @param progress notified of each file before it is read
+     * @param progress notified of each file before it is read, and of the elements that are omitted because the
+     *     cluster had set them aside
      * @throws IllegalArgumentException if either directory is unsuitable
-     * @throws io.ngrid.spi.storage.StorageException if a directory cannot be read or written, or a file is corrupt; no
+     * @throws io.ngrid.spi.storage.StorageException if a directory cannot be read or written, or other data is lost; no
      *     partial result is left
      */
     public static void restore(Path backup, NodeId node, Path dataDirectory, Consumer<String> progress) {
         UserPaths.check(dataDirectory);
         StorageFactory storage = NGridNodes.loadService(StorageFactory.class);
         try (SavedGrid grid = SavedGrid.open(storage, backup, true, progress)) {
-            grid.requireIntact();
-            grid.uncommittedWarnings().forEach(progress);
+            Optional<String> lost = Salvage.forRestore(grid, Selection.ALL, progress);
             ClusterBootstrap.create(storage, grid, node, dataDirectory, new SecureRandom());
+            lost.ifPresent(summary -> progress.accept("restored with losses: " + summary));
         }
     }
 
     /**
-     * Exports queues and maps as JSON Lines. The source is not modified.
+     * Exports queues and maps as JSON Lines. The source is not modified. If it is damaged, everything
+     * intact is exported.
      *
      * @param directory a backup, or the data directory of a stopped node
      * @param selection the queues and maps to export

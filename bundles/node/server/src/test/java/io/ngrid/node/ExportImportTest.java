@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -285,16 +284,17 @@ class ExportImportTest {
             assertThatThrownBy(() -> view.backup(directory.resolve("first/backup"), line -> {}))
                     .hasMessageContaining("is in the data directory of the node");
 
-            Path segment;
+            List<Path> segments;
             try (Stream<Path> files = Files.walk(backup)) {
-                segment = files.filter(file -> file.toString().endsWith(".seg"))
-                        .findFirst()
-                        .orElseThrow();
+                segments = files.filter(file -> file.toString().endsWith(".seg")).toList();
             }
-            Files.write(segment, new byte[] {1}, StandardOpenOption.APPEND);
+            for (Path segment : segments) {
+                Files.write(segment, new byte[] {1});
+            }
             assertThatThrownBy(() -> view.restore(backup, new Selection("texts", null, "again"), false, line -> {}))
                     .isInstanceOf(CorruptionException.class)
-                    .hasMessageStartingWith(segment + " is corrupt");
+                    .hasMessageStartingWith(backup.toString())
+                    .hasMessageContainingAll(".seg is corrupt", "queue texts", "ngrid:import");
             Path data = directory.resolve("new");
             assertThatThrownBy(() -> NGridBackups.restore(backup, new NodeId("n"), data, line -> {}))
                     .isInstanceOf(CorruptionException.class);

@@ -13,7 +13,12 @@ import java.util.Arrays;
 public final class RecordReader {
     private static final int STEP = Records.ALIGNMENT;
 
-    private final DiskFile file;
+    /** Reads like {@link DiskFile#read}. */
+    public interface Source {
+        int read(ByteBuffer target, long position) throws IOException;
+    }
+
+    private final Source file;
     private final long base;
     private final long end;
     private final Checksum checksum;
@@ -24,6 +29,10 @@ public final class RecordReader {
     private int recordStart; // offset of the current record in the window
 
     public RecordReader(DiskFile file, long base, long end, long seed, int windowBytes) {
+        this(file::read, base, end, seed, windowBytes);
+    }
+
+    public RecordReader(Source file, long base, long end, long seed, int windowBytes) {
         this.file = file;
         this.base = base;
         this.end = end;

@@ -59,6 +59,12 @@ public final class TolerantFile implements AutoCloseable {
         return offset >= windowStart && offset + length <= windowStart + window.capacity();
     }
 
+    /** Fills a heap buffer, without moving its position, and returns the number of bytes. */
+    public int read(ByteBuffer target, long offset) throws IOException {
+        load(offset, target.array(), target.arrayOffset() + target.position(), target.remaining());
+        return target.remaining();
+    }
+
     public byte[] read(long offset, int length) throws IOException {
         byte[] bytes = new byte[length];
         read(offset, bytes, 0, length);

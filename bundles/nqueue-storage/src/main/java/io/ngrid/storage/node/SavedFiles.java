@@ -1,26 +1,27 @@
 package io.ngrid.storage.node;
 
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
-import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedState;
-import io.ngrid.storage.backup.BackupCheck;
-import io.ngrid.storage.backup.Manifest;
 import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.checkpoint.CurrentFile;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.storage.file.TolerantFile;
 import io.ngrid.storage.log.LogChain;
+import io.ngrid.storage.log.LogRemains;
 import io.ngrid.storage.segment.ListedElements;
+import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,24 +30,16 @@ public final class SavedFiles implements SavedState {
     private static final int LOG_PAGE_BYTES = 1 << 20;
 
     private final Disk disk;
-    private final Identity identity;
+    private final SavedLayout layout;
     private final String bodies;
-    private final boolean hasLog;
-    private long backupTime;
     private final @Nullable CheckpointFile checkpoint;
     private final Map<Long, List<ListedSegment>> queues;
 
-    /**
-     * @param checkpoint the path of the checkpoint, or null if there is none
-     * @param generation the directory that contains its queues
-     */
-    private SavedFiles(Disk disk, Identity identity, @Nullable String checkpoint, String generation, boolean hasLog)
-            throws IOException {
+    private SavedFiles(Disk disk, SavedLayout layout) throws IOException {
         this.disk = disk;
-        this.identity = identity;
-        this.bodies = Segments.path(generation, "queues");
-        this.hasLog = hasLog;
-        this.checkpoint = checkpoint == null ? null : CheckpointFile.open(disk, checkpoint);
+        this.layout = layout;
+        this.bodies = Segments.path(layout.generation, "queues");
+        this.checkpoint = layout.checkpoint;
         this.queues = this.checkpoint == null ? Map.of() : this.checkpoint.queues();
     }
 
@@ -57,9 +50,19 @@ public final class SavedFiles implements SavedState {
      * @param onFile called before each file is read
      */
     public static SavedFiles open(Disk disk, Consumer<String> onFile) {
+        SavedFiles files = salvage(disk, onFile);
+        if (!files.damage().isEmpty()) {
+            files.close();
+            throw files.damage().get(0).cause();
+        }
+        return files;
+    }
+
+    /** Like {@link #open}, but tolerates {@link #damage}. */
+    public static SavedFiles salvage(Disk disk, Consumer<String> onFile) {
         boolean done = false;
         try {
-            SavedFiles opened = disk.exists(Manifest.NAME) ? ofBackup(disk, onFile) : ofNode(disk);
+            SavedFiles opened = new SavedFiles(disk, new SavedLayout(disk, onFile));
             done = true;
             return opened;
         } catch (IOException e) {
@@ -71,69 +74,22 @@ public final class SavedFiles implements SavedState {
         }
     }
 
-    private static SavedFiles ofBackup(Disk disk, Consumer<String> onFile) throws IOException {
-        Manifest manifest = Manifest.read(disk);
-        checkLevel(disk, manifest.identity());
-        for (FileCheck file : BackupCheck.files(disk, onFile)) {
-            if (file.verdict() == FileCheck.Verdict.CORRUPT) {
-                throw new CorruptionException(disk.root() + "/" + file.file(), 0, file.note());
-            }
-        }
-        String checkpoint = manifest.files().keySet().stream()
-                .filter(name -> name.startsWith(CurrentFile.CHECKPOINT))
-                .findFirst()
-                .orElseThrow(() -> new CorruptionException(
-                        disk.root() + "/" + Manifest.NAME, 0, "the manifest lists no checkpoint"));
-        SavedFiles files = new SavedFiles(disk, manifest.identity(), checkpoint, "", false);
-        files.backupTime = manifest.logTime();
-        return files;
-    }
-
-    private static SavedFiles ofNode(Disk disk) throws IOException {
-        if (disk.list("").stream().anyMatch(name -> name.startsWith(CurrentFile.CHECKPOINT))) {
-            throw new CorruptionException(
-                    disk.root() + "/" + Manifest.NAME,
-                    0,
-                    "the file is missing: the backup is unfinished or was only partly copied");
-        }
-        if (!DirectoryCheck.isNodeDirectory(disk)) {
-            throw new IllegalArgumentException(disk.root() + " holds neither a backup (with a file " + Manifest.NAME
-                    + ") nor the data of a node (with a file " + IdentityFile.NAME + ")");
-        }
-        if (disk.exists(NodeStorage.LOCK) && !disk.lock(NodeStorage.LOCK)) {
-            throw new IllegalArgumentException(
-                    disk.root() + " is in use: stop the node, or take a backup with ngrid:backup and read that");
-        }
-        Identity identity = IdentityFile.read(disk);
-        if (identity == null) {
-            throw new CorruptionException(disk.root() + "/" + IdentityFile.NAME, 0, "the file is missing");
-        }
-        checkLevel(disk, identity);
-        boolean hasGroup = identity.cluster() != null && disk.exists(NodeGroup.DIRECTORY);
-        CurrentFile current = hasGroup ? CurrentFile.read(disk, NodeGroup.DIRECTORY) : null;
-        if (current == null) {
-            return new SavedFiles(disk, identity, null, "", hasGroup);
-        }
-        String path = current.path(NodeGroup.DIRECTORY);
-        String generation = path.substring(0, path.lastIndexOf('/'));
-        return new SavedFiles(disk, identity, path, generation, !current.restartsLog());
-    }
-
-    private static void checkLevel(Disk disk, Identity identity) {
-        if (identity.level() > FeatureLevel.LATEST) {
-            throw new IllegalArgumentException(disk.root() + " needs feature level " + identity.level()
-                    + ", but this version of NGrid supports at most level " + FeatureLevel.LATEST
-                    + ": use a newer version");
-        }
+    @Override
+    public List<Damage> damage() {
+        return List.copyOf(layout.damage);
     }
 
     @Override
     public long logTime(long lastEpoch) {
-        return hasLog ? ClockFile.read(disk).measuredIn(lastEpoch) : backupTime;
+        return layout.hasLog ? ClockFile.read(disk).measuredIn(lastEpoch) : layout.backupTime;
     }
 
     @Override
     public Identity identity() {
+        Identity identity = layout.identity;
+        if (identity == null) {
+            throw layout.damage.get(0).cause(); // it is the first file that is read
+        }
         return identity;
     }
 
@@ -152,15 +108,71 @@ public final class SavedFiles implements SavedState {
     public void bodies(long queue, SortedMap<Long, Long> ranges, BodySink sink) {
         String directory = Segments.path(bodies, String.valueOf(queue));
         try {
-            ListedElements.read(disk, directory, queue, queues.getOrDefault(queue, List.of()), ranges, sink);
+            List<ListedSegment> segments = new ArrayList<>();
+            for (ListedSegment listed : queues.getOrDefault(queue, List.of())) {
+                segments.add(
+                        isReplaced(directory, queue, listed)
+                                ? new ListedSegment(listed.first(), listed.copy(), 0, false, 0)
+                                : listed);
+            }
+            ListedElements.read(disk, directory, queue, segments, ranges, sink);
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "read " + directory, e);
+        }
+    }
+
+    /** A flawless segment that differs from the manifest comes from elsewhere, so none of its records count. */
+    private boolean isReplaced(String directory, long queue, ListedSegment listed) throws IOException {
+        try {
+            return layout.modified.contains(Segments.path(directory, listed.name()))
+                    && QueueSegment.verify(disk, directory, queue, listed).trailingBytes() == 0;
+        } catch (CorruptionException e) {
+            return false;
+        } catch (IOException e) {
+            TolerantFile.rethrowShortage(e);
+            return false;
+        }
+    }
+
+    @Override
+    public Map<Long, Consumer<BodySink>> unlistedBodies() {
+        Map<Long, Consumer<BodySink>> sources = new TreeMap<>();
+        try {
+            for (String name : layout.lostCheckpoint == null ? List.<String>of() : disk.list(bodies)) {
+                if (name.matches("[0-9]{1,18}")) {
+                    sources.put(Long.parseLong(name), sink -> readUnlisted(name, sink));
+                }
+            }
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "list " + bodies, e);
+        }
+        return sources;
+    }
+
+    private void readUnlisted(String name, BodySink sink) {
+        String directory = Segments.path(bodies, name);
+        try {
+            ListedElements.readUnlisted(disk, directory, Long.parseLong(name), sink);
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + directory, e);
         }
     }
 
     @Override
+    public long remainingLog(long after, Consumer<LogEntry> entries) {
+        // The segments of a lost checkpoint hold what remained of the earlier entries.
+        String lost = layout.lostCheckpoint;
+        long from = lost == null ? after : Math.max(after, SavedLayout.indexOf(lost));
+        try {
+            return layout.hasLog ? LogRemains.read(disk, NodeGroup.LOG, from, entries) : after;
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "read the log", e);
+        }
+    }
+
+    @Override
     public void log(Consumer<LogEntry> entries) {
-        if (!hasLog) {
+        if (!layout.hasLog || layout.lostCheckpoint != null) {
             return;
         }
         LogChain chain = new LogChain();
@@ -168,18 +180,40 @@ public final class SavedFiles implements SavedState {
             try {
                 chain.open(disk, NodeGroup.LOG);
                 CorruptionException damage = follow(chain);
-                if (!chain.segments.isEmpty()) {
+                if (damage != null && readPastOldDamage(chain, entries)) {
+                    layout.damage.add(new Damage(damage, Damage.Scope.PROOF));
+                    return;
+                }
+                if (!chain.segments.isEmpty()
+                        && (damage == null || checkpoint == null || chain.lastIndex > checkpoint.index)) {
                     read(chain, entries);
                 }
                 if (damage != null) {
                     throw damage;
                 }
+                CorruptionException truncation = LogRemains.possibleTruncation(chain);
+                if (truncation != null) {
+                    layout.damage.add(new Damage(truncation, Damage.Scope.PROOF));
+                }
+            } catch (IOException e) {
+                throw SavedLayout.asDamage(NodeGroup.LOG, e);
             } finally {
                 chain.close();
             }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read the log", e);
         }
+    }
+
+    /** The state needs no entry up to the checkpoint. A damaged shared body also damages such an entry. */
+    private boolean readPastOldDamage(LogChain chain, Consumer<LogEntry> entries) throws IOException {
+        if (checkpoint == null
+                || chain.lastIndex >= checkpoint.index
+                || !LogRemains.isCompleteAfter(disk, NodeGroup.LOG, checkpoint.index, checkpoint.epoch)) {
+            return false;
+        }
+        LogRemains.read(disk, NodeGroup.LOG, checkpoint.index, entries);
+        return true;
     }
 
     /** Scans the log and returns the corruption found, if any. The entries before it are intact. */

@@ -45,6 +45,17 @@ public interface StorageFactory {
     SavedState saved(Path directory, Consumer<String> reading);
 
     /**
+     * Like {@link #saved}, but reports damaged and missing files in {@link SavedState#damage}, and reads what remains.
+     *
+     * @param directory the directory
+     * @param reading called before each file of a backup is read
+     * @return the saved state
+     */
+    default SavedState salvage(Path directory, Consumer<String> reading) {
+        return saved(directory, reading);
+    }
+
+    /**
      * Creates the data directory of a single-node cluster with an initial state. No node can start on it until it is
      * complete.
      *

@@ -7,6 +7,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.backup.json.JsonLinesReader;
+import io.ngrid.node.backup.json.JsonLinesWriter;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
@@ -30,6 +31,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -260,13 +262,9 @@ public final class Backups {
         ProgressReporter progress = new ProgressReporter(listener);
         try (SavedGrid grid = SavedGrid.open(
                 storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-            grid.uncommittedWarnings().forEach(progress::report);
-            return load(
-                    append,
-                    progress,
-                    to -> grid.streamTo(selection, to, damage -> {
-                        throw damage;
-                    }));
+            Optional<String> lost = Salvage.forRestore(grid, selection, progress::report);
+            String loaded = load(append, progress, to -> grid.streamTo(selection, to));
+            return lost.map(summary -> "DAMAGED, " + summary + "; " + loaded).orElse(loaded);
         }
     }
 

@@ -31,15 +31,11 @@ public record Exporter(
      */
     public boolean run(Path directory, Selection selection, OutputStream out) {
         Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), 1 << 16);
-        boolean[] complete = {true};
         try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
             notes.accept(grid.origin());
-            grid.uncommittedWarnings().forEach(notes);
-            grid.streamTo(selection, new JsonLinesWriter(writer, classes, notes), damage -> {
-                complete[0] = false;
-                notes.accept(damage.getMessage() + "; the data after that position is skipped");
-            });
+            boolean complete = Salvage.forExport(grid, selection, notes);
+            grid.streamTo(selection, new JsonLinesWriter(writer, classes, notes));
+            return complete;
         }
-        return complete[0];
     }
 }

@@ -10,6 +10,7 @@ import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -125,6 +126,9 @@ public final class Recovery {
             Identity old = grid.identity();
             String givenUp = GIVEN_UP + "/" + old.cluster();
             validate(disk, request, grid.last(), givenUp);
+            Losses losses = grid.removeLost(Selection.ALL);
+            grid.damage().forEach(damage -> LOG.warn("event=recovery_loss {}", damage.cause().getMessage()));
+            losses.lines().forEach(line -> LOG.error("event=recovery_loss {}", line));
             delete(disk, STAGING_DIRECTORY);
             ClusterId cluster = ClusterBootstrap.create(
                     storage,
@@ -137,7 +141,8 @@ public final class Recovery {
             String record = Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + old.node()
                     + " was made the new cluster " + cluster
                     + " by ngrid:force-recover, with all entries up to " + grid.last() + " of cluster " + old.cluster()
-                    + ", whose files are in " + givenUp;
+                    + ", whose files are in " + givenUp
+                    + (losses.isEmpty() ? "" : "; DAMAGED, " + losses.summary());
             write(disk, REQUEST_FILE, "givenUp=" + givenUp + "\nrecord=" + record + "\n");
             return read(disk);
         } catch (StorageException e) {

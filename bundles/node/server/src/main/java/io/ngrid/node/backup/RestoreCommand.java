@@ -8,14 +8,17 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.Selection;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main class of {@code bin/ngrid-restore}. The last line of output begins with {@code restore: OK} or
+ * The main class of {@code bin/ngrid-restore}. The last line of output begins with {@code restore: OK},
+ * {@code restore: DAMAGED} or
  * {@code restore: FAILED}. The exit code is 0 only for {@code OK}.
  */
 public final class RestoreCommand {
@@ -50,17 +53,18 @@ public final class RestoreCommand {
             StorageFactory storage = ExportCommand.storage();
             ProgressReporter progress = new ProgressReporter(line -> out.println(Printable.of(line)));
             ClusterId cluster;
+            Optional<String> lost;
             try (SavedGrid grid = SavedGrid.open(
                     storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-                grid.requireIntact();
-                raiseTokens(grid, parsed.option("--token-floor"));
                 out.println("restoring " + Printable.of(grid.origin()));
-                grid.uncommittedWarnings().forEach(line -> out.println(Printable.of(line)));
+                lost = Salvage.forRestore(grid, Selection.ALL, line -> out.println(Printable.of(line)));
+                raiseTokens(grid, parsed.option("--token-floor"));
                 cluster = ClusterBootstrap.create(storage, grid, node, directory, new SecureRandom());
             }
-            out.println("restore: OK " + Printable.of(directory) + " is now the data directory of " + node
+            String verdict = lost.map(summary -> "DAMAGED, " + Printable.of(summary) + ". ").orElse("OK ");
+            out.println("restore: " + verdict + Printable.of(directory) + " is now the data directory of " + node
                     + ", the only node of the new cluster " + cluster + ". Start it without peers");
-            return true;
+            return lost.isEmpty();
         } catch (IllegalArgumentException | ConfigurationException | StorageException e) {
             out.println("restore: FAILED " + Printable.message(e.getMessage()));
             return false;

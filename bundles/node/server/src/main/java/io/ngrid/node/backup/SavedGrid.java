@@ -15,6 +15,7 @@ import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.QueueState.RangeConsumer;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.gateway.GatewayNode;
@@ -26,6 +27,7 @@ import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.SavedState.Damage;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.UnfinishedException;
@@ -33,12 +35,11 @@ import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,10 @@ public final class SavedGrid implements AutoCloseable {
     private final GridState checkpoint;
     private final SavedBodies bodies;
     private final Map<GridState, Map<Long, List<QueueState>>> byCreation = new IdentityHashMap<>();
+    private final Losses losses = new Losses();
+    private final Orphans orphans = new Orphans();
     private GridState state;
+    private long lastLogged;
     private @Nullable CorruptionException logCorruption;
 
     private SavedGrid(SavedState files, GridState checkpoint) {
@@ -65,20 +69,24 @@ public final class SavedGrid implements AutoCloseable {
     }
 
     /**
-     * Opens a backup or a data directory.
+     * Opens a backup or a data directory, which may be damaged: see {@link Salvage}.
      *
      * @param withLog whether to replay a node's log after its checkpoint
      * @param reading notified before each file of a backup is read
-     * @throws RuntimeException as {@link StorageFactory#saved} does
+     * @throws RuntimeException as {@link StorageFactory#salvage} does
      */
     public static SavedGrid open(StorageFactory storage, Path directory, boolean withLog, Consumer<String> reading) {
         SavedState files =
-                storage.saved(UserPaths.check(directory).toAbsolutePath().normalize(), reading);
+                storage.salvage(UserPaths.check(directory).toAbsolutePath().normalize(), reading);
         boolean done = false;
         try {
             SavedGrid grid = new SavedGrid(files, read(files.checkpoint(), directory));
             if (withLog) {
                 grid.replay();
+            }
+            if (grid.state.level() > FeatureLevel.LATEST) { // the file that declares the level may be lost
+                throw new IllegalArgumentException(
+                        directory + " needs feature level " + grid.state.level() + ": use a newer version of NGrid");
             }
             grid.state = grid.state.at(files.logTime(grid.state.appliedEpoch()));
             done = true;
@@ -110,6 +118,29 @@ public final class SavedGrid implements AutoCloseable {
         } catch (CorruptionException e) {
             logCorruption = e;
         }
+        if (isStale()) {
+            replayRemains();
+        }
+    }
+
+    /** Continues after damage in the log. Entries apply until one is missing; later ones only yield {@link Orphans}. */
+    private void replayRemains() {
+        lastLogged = files.remainingLog(state.appliedIndex(), entry -> {
+            if (entry.index() == state.appliedIndex() + 1
+                    && entry.epoch() >= state.appliedEpoch()
+                    && entry.time() >= state.time()) {
+                apply(entry);
+            } else {
+                orphans.add(entry);
+            }
+        });
+    }
+
+    /** Describes the log entries that could not be applied. */
+    Optional<String> lostEntries() {
+        return lastLogged > state.appliedIndex()
+                ? Optional.of("lost: the effects of log entries " + (state.appliedIndex() + 1) + "-" + lastLogged)
+                : Optional.empty();
     }
 
     private void apply(LogEntry entry) {
@@ -131,19 +162,69 @@ public final class SavedGrid implements AutoCloseable {
      * Describes the source node and its last entry. Of several nodes, the one with the highest entry has the most data.
      */
     String origin() {
-        return "data of node " + files.identity().node() + " of cluster "
-                + files.identity().cluster() + ", up to entry " + state.appliedEpoch() + ":" + state.appliedIndex();
+        String source;
+        try {
+            source = "node " + identity().node() + " of cluster " + identity().cluster();
+        } catch (CorruptionException e) { // part of the reported damage
+            source = "an unknown node";
+        }
+        return "data of " + source + ", up to entry " + state.appliedEpoch() + ":" + state.appliedIndex();
     }
 
-    /**
-     * Fails if the log is corrupt, in which case the state would be stale.
-     *
-     * @throws CorruptionException if the log is corrupt
-     */
-    public void requireIntact() {
+    /** The damaged files. Damage in a node's queue segments is found only by {@link #removeLost}. */
+    List<Damage> damage() {
+        List<Damage> all = new ArrayList<>(files.damage());
         if (logCorruption != null) {
-            throw logCorruption;
+            all.add(new Damage(logCorruption, Damage.Scope.STATE));
         }
+        return all;
+    }
+
+    private boolean isStale() {
+        return damage().stream().anyMatch(damage -> damage.scope() == Damage.Scope.STATE);
+    }
+
+    /** Throws the damage in the log or the checkpoint, if it may have left the state stale. */
+    void requireIntact() {
+        for (Damage damage : damage()) {
+            if (damage.scope() == Damage.Scope.STATE) {
+                throw damage.cause();
+            }
+        }
+    }
+
+    /** Reads the selected bodies, and removes the elements without one from the state. Call it at most once. */
+    Losses removeLost(Selection selection) {
+        for (QueueState queue : selectedQueues(selection)) {
+            List<QueueState> owners = queue.origin() == null ? queuesOfStore(state, queue.created()) : List.of(queue);
+            bodies(queue.created(), owners, losses.ofElements(owners));
+        }
+        state = losses.removeFrom(state);
+        for (QueueState queue : selectedQueues(selection)) {
+            reasons(queue.created(), losses.ofReasons(queue.settings().name()));
+        }
+        return losses;
+    }
+
+    List<Orphans.Queue> orphans(Selection selection) {
+        return orphans.queues(files, state, selection);
+    }
+
+    private List<QueueState> selectedQueues(Selection selection) {
+        check(selection);
+        return state.queues()
+                .values()
+                .filter(queue -> !queue.isTemporary() && !queue.isTopic())
+                .filter(queue -> selection.hasQueue(queue.settings().name()) || isTopicSelected(selection, queue))
+                .filter(queue -> selection.queue() != null
+                        || queue.origin() == null
+                        || (origin(queue) == null && queue.totalSize() > 0))
+                .toJavaList();
+    }
+
+    /** Deduplication keys and producer IDs are then omitted, so that the lost elements can be offered again. */
+    private boolean isDamaged(QueueState queue) {
+        return losses.isDamaged(queue.settings().name()) || losses.isDamaged(queue.deadLetters());
     }
 
     GridState state() {
@@ -273,22 +354,12 @@ public final class SavedGrid implements AutoCloseable {
     /**
      * Streams the selected data to a sink.
      *
-     * @param onCorruption notified of corrupt data; unless it throws, streaming continues with the next queue
+     * @throws CorruptionException if a body is lost, and {@link #removeLost} has not removed its element
      * @throws IllegalArgumentException if the selected queue or map does not exist
      */
-    void streamTo(Selection selection, ContentSink to, Consumer<CorruptionException> onCorruption) {
-        if (logCorruption != null) {
-            onCorruption.accept(logCorruption);
-        }
-        check(selection);
-        List<QueueState> queues = state.queues()
-                .values()
-                .filter(queue -> !queue.isTemporary() && !queue.isTopic())
-                .filter(queue -> selection.hasQueue(queue.settings().name()) || isTopicSelected(selection, queue))
-                .filter(queue -> selection.queue() != null
-                        || queue.origin() == null
-                        || (origin(queue) == null && queue.totalSize() > 0))
-                .toJavaList();
+    void streamTo(Selection selection, ContentSink to) {
+        List<QueueState> queues = selectedQueues(selection);
+        List<Orphans.Queue> orphaned = orphans(selection);
         List<QueueState> topics = state.queues()
                 .values()
                 .filter(queue ->
@@ -301,26 +372,18 @@ public final class SavedGrid implements AutoCloseable {
                         selection.map() != null || !isInternal(map.settings().name()))
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
-        List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();
-        to.begin(queues.size(), topics.size(), maps.size(), producers.size());
+        List<SavedProducer> producers = selection.equals(Selection.ALL) && losses.damage() == null ? SavedItems.producers(state) : List.of();
+        to.begin(queues.size() + orphaned.size(), topics.size(), maps.size(), producers.size());
         // The token comes first, so that neither a truncated export nor an incomplete load has data without it.
         if (state.locks().lastToken() > 0 && selection.equals(Selection.ALL)) {
             to.lastToken(state.locks().lastToken());
         }
-        Set<String> damaged = new HashSet<>();
-        for (QueueState queue : queues) {
-            try {
-                streamTo(queue, settingsFor(queue, selection), to, onCorruption);
-            } catch (CorruptionException e) {
-                onCorruption.accept(e);
-                producers = List.of();
-                damaged.add(queue.settings().name());
-            }
-        }
+        queues.forEach(queue -> streamTo(queue, settingsFor(queue, selection), to));
+        orphaned.forEach(queue -> queue.streamTo(to));
         // As in a queue, the keys follow the elements, so that they never suppress a publication that is missing.
         for (QueueState topic : topics) {
             String name = topic.settings().name();
-            boolean intact = !state.subscriptions().names(name).exists(damaged::contains);
+            boolean intact = state.subscriptionsOf(name).stream().noneMatch(this::isDamaged);
             QueueSettings settings = Settings.QUEUE.renamed(
                     topic.settings(), selection.as() == null ? name : Names.ofTopic(selection.as()));
             to.queue(new ContentSink.Queue(
@@ -369,14 +432,14 @@ public final class SavedGrid implements AutoCloseable {
     }
 
     private void streamTo(
-            QueueState queue, QueueSettings settings, ContentSink to, Consumer<CorruptionException> onCorruption) {
+            QueueState queue, QueueSettings settings, ContentSink to) {
         String name = settings.name();
         boolean renamed = !name.equals(queue.settings().name());
         SavedReasons reasons = new SavedReasons(
                 bodies,
                 queuesOfStore(state, queue.created()),
                 firstReasonAfterCheckpoint(queue.created()),
-                onCorruption);
+                cause -> {}); // already among the losses
         SavedState.BodySink withState = (sequence, body) ->
                 to.element(SavedItems.element(state, queue, sequence, body, number -> reasons.get(sequence, number)));
         QueueState origin = origin(queue);
@@ -388,11 +451,12 @@ public final class SavedGrid implements AutoCloseable {
                     state.counts(queue).dead(),
                     renamed ? null : queue.deadLetters(),
                     queue.isPaused(),
-                    queue.dedupKeyCount(),
+                    isDamaged(queue) ? 0 : queue.dedupKeyCount(),
                     renamed ? copied(queue, settings) : queue.provenance()));
             bodies(queue.created(), withState);
-            // Not reached after a corruption, so that lost elements can be offered again.
-            SavedItems.forEachKey(state, queue, to::key);
+            if (!isDamaged(queue)) {
+                SavedItems.forEachKey(state, queue, to::key);
+            }
         } else if (origin != null && !renamed) {
             to.queue(new ContentSink.Queue(
                     origin.settings(), state.level(), 0, queue.totalSize(), name, false, 0, origin.provenance()));

@@ -4,6 +4,8 @@ import io.ngrid.node.state.PendingReasons;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.SavedState;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -75,14 +77,28 @@ final class SavedReasons {
         }
         numbers = wanted.build().filter(number -> number != 0).sorted().toArray();
         texts.clear();
-        try {
-            bodies.read(
-                    queues.get(0).reasonsKey(),
-                    checkpointEnd,
-                    ranges -> Arrays.stream(numbers).forEach(number -> ranges.accept(number, number)),
-                    texts::put);
-        } catch (CorruptionException e) {
-            onCorruption.accept(e);
-        }
+        bodies.read(
+                queues.get(0).reasonsKey(),
+                checkpointEnd,
+                ranges -> Arrays.stream(numbers).forEach(number -> ranges.accept(number, number)),
+                replacingLost(texts::put, onCorruption));
+    }
+
+    /** Returns a sink that passes on {@link #LOST} in place of each unreadable reason. */
+    static SavedState.BodySink replacingLost(SavedState.BodySink sink, Consumer<CorruptionException> onCorruption) {
+        return new SavedState.BodySink() {
+            @Override
+            public void body(long number, byte[] text) {
+                sink.body(number, text);
+            }
+
+            @Override
+            public void lost(long first, long last, boolean setAside, CorruptionException cause) {
+                onCorruption.accept(cause);
+                for (long number = first; number <= last; number++) {
+                    sink.body(number, LOST.getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        };
     }
 }

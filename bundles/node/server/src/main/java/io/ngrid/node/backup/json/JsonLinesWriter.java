@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +119,7 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("subscriptionName", provenance == null || provenance.name().isEmpty() ? null : provenance.name())
                 .put("paused", queue.paused() ? true : null)
                 .put("level", queue.level())
-                .put("elements", queue.elements())
+                .put("elements", queue.elements() == UNKNOWN ? null : queue.elements())
                 .put("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null)
                 .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null));
     }
