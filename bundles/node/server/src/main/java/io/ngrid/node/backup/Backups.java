@@ -10,6 +10,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.backup.json.JsonLinesReader;
+import io.ngrid.node.backup.json.JsonLinesWriter;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
@@ -33,6 +34,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -294,13 +296,9 @@ private static final long REPAIR_TIMEOUT_NANOS = 60_000_000_000L;
         ProgressReporter progress = new ProgressReporter(listener);
         try (SavedGrid grid = SavedGrid.open(
                 storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-            grid.uncommittedWarnings().forEach(progress::report);
-            return load(
-                    append,
-                    progress,
-                    to -> grid.streamTo(selection, to, damage -> {
-                        throw damage;
-                    }));
+            Optional<String> lost = Salvage.forRestore(grid, selection, progress::report);
+            String loaded = load(append, progress, to -> grid.streamTo(selection, to));
+            return lost.map(summary -> "DAMAGED, " + summary + "; " + loaded).orElse(loaded);
         }
     }
 
