@@ -131,7 +131,7 @@ class VerifyDirectoryTest {
                 .anyMatch(line -> line.startsWith("group-0/log/0000000000000001.log")
                         && line.contains("CORRUPT")
                         && line.contains("at offset " + offset + ": "));
-        assertThat(result.lines).anyMatch(line -> line.startsWith("Keep a copy of the directory."));
+        assertThat(result.lines).anyMatch(line -> line.startsWith("Do not delete the directory:"));
         assertThat(result.last()).startsWith("verify: CORRUPT corrupt=1 files=");
     }
 

@@ -1,5 +1,6 @@
 package io.ngrid.simulation;
 
+import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -141,6 +142,21 @@ final class MonitoredStorage implements Storage {
     @Override
     public Identity dropCluster() {
         return delegate.dropCluster();
+    }
+
+    @Override
+    public Identity moveAside() {
+        return delegate.moveAside();
+    }
+
+    @Override
+    public List<KeptCopy> keptCopies() {
+        return delegate.keptCopies();
+    }
+
+    @Override
+    public void deleteKeptCopy(String directory, Consumer<String> deleting) {
+        delegate.deleteKeptCopy(directory, deleting);
     }
 
     @Override

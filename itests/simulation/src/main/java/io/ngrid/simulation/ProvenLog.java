@@ -47,6 +47,7 @@ final class ProvenLog {
     }
 
     void renamed(String from, String to) {
+        extents.keySet().removeIf(path -> path.startsWith(from + "/")); // the node never reads a log that it has moved aside
         Extent extent = extents.remove(from);
         if (extent != null) {
             extents.put(to, extent);

@@ -91,6 +91,9 @@ final class SimulatedDisk implements Disk {
         machine.beforeOperation();
         disk.rename(from, to);
         proven.renamed(from, to);
+        if (from.equals("group-0")) { // a refill creates new files with the same names
+            poisoned.removeIf(path -> path.startsWith(from));
+        }
         files.forEach(file -> file.path = file.path.equals(from) ? to : file.path);
     }
 

@@ -194,7 +194,7 @@ class StorageFaultTest {
         broken.disk().flipBit(log, 300, 1);
         broken.start();
         awaitDegraded(broken, log + " is corrupt at offset " + offset + ": ");
-        assertThat(status(broken).reason()).contains("Keep a copy of ", StorageReport.WAY_OUT_OF_SEVERAL);
+        assertThat(status(broken).reason()).contains("Do not delete ", StorageReport.WAY_OUT_OF_SEVERAL);
         cluster.await(offer(leader));
         assertNeitherVotesNorAcknowledges(leader, broken);
     }
@@ -211,7 +211,7 @@ class StorageFaultTest {
         broken.disk().overwrite("group-0/vote", 4096, new byte[64]);
         broken.start();
         awaitDegraded(broken, "group-0/vote is corrupt at offset 0: ");
-        assertThat(status(broken).reason()).contains("Keep a copy of ", StorageReport.WAY_OUT_OF_SEVERAL);
+        assertThat(status(broken).reason()).contains("Do not delete ", StorageReport.WAY_OUT_OF_SEVERAL);
         assertNeitherVotesNorAcknowledges(leader, broken);
     }
 

@@ -95,7 +95,7 @@ final class NodeParts {
                 new ScheduleStore(client, timeoutNanos),
                 new MedianClock(config.nodeId(), dependencies.wallClock(), System::nanoTime));
         this.management =
-                new ManagementAgent(config, engine, locks::overdueSingletons, listenerThreads, scheduler, savesEvents);
+                new ManagementAgent(config, engine, client, locks::overdueSingletons, listenerThreads, scheduler, savesEvents);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }

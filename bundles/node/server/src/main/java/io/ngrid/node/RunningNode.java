@@ -156,6 +156,11 @@ final class RunningNode extends NodeHandle
     }
 
     @Override
+    public String deleteKeptFiles(String directory) {
+        return LeaderCalls.await(parts.engine.operations().deleteKeptCopies(List.of(directory)), "while deleting the kept files");
+    }
+
+    @Override
     public List<HeldElement> held(String queue) {
         return parts.definitions.held(queue);
     }

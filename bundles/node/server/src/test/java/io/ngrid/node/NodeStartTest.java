@@ -239,8 +239,8 @@ class NodeStartTest {
         assertThatThrownBy(() -> NGridNodes.start(config))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(expected)
-                .hasMessageContaining("Keep a copy of " + config.dataDirectory())
-                .hasMessageContaining("restore the directory from a backup, or move it aside to start empty");
+                .hasMessageContaining("Do not delete " + config.dataDirectory())
+                .hasMessageContaining("move the directory aside, and then salvage it, restore a backup or start empty");
     }
 
     @Test

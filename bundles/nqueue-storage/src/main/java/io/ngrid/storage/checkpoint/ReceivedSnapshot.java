@@ -1,5 +1,7 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.spi.storage.ShortageException;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.CorruptionException;
@@ -93,7 +95,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
                     "the snapshot at entry " + index + " needs " + ((needed >> 20) + 1)
                             + " MiB in addition to the current state, but the disk of " + disk.root() + " has "
                             + (free >> 20) + " MiB free: free up space or enlarge the disk",
-                    null);
+                    new ShortageException(Shortage.SPACE, directory(), null));
         }
     }
 

@@ -360,7 +360,9 @@ public final class DirectoryCheck {
     }
 
     private void checkLeftover(String path) throws IOException {
-        if ((!disk.isLink(path) || DIRECTORIES.matcher(path).matches())
+        if (KeptDirectories.isKept(path)) {
+            add(path, "kept files", 0, 0, Verdict.LEFT_OVER, "the data directory before a refill; verify it separately");
+        } else if ((!disk.isLink(path) || DIRECTORIES.matcher(path).matches())
                 && !disk.list(path).isEmpty()) {
             checkLeftovers(path);
         } else if (path.equals(Segments.path(GROUP, Reserve.FILE))) {

@@ -1,5 +1,6 @@
 package io.ngrid.storage.node;
 
+import io.ngrid.storage.file.Segments;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
@@ -29,12 +30,17 @@ public final class IdentityFile {
 
     /** Returns null if the file does not exist. */
     public static @Nullable Identity read(Disk disk) throws IOException {
-        if (!disk.exists(NAME)) {
+        return read(disk, "");
+    }
+
+    static @Nullable Identity read(Disk disk, String directory) throws IOException {
+        String path = Segments.path(directory, NAME);
+        if (!disk.exists(path)) {
             return null;
         }
-        boolean hasLevel = SmallFile.beginsWith(disk, NAME, MAGIC_WITH_LEVEL);
-        byte[] body = SmallFile.read(disk, NAME, hasLevel ? MAGIC_WITH_LEVEL : MAGIC);
-        return StorageFailures.decode(NAME, () -> decode(body, hasLevel));
+        boolean hasLevel = SmallFile.beginsWith(disk, path, MAGIC_WITH_LEVEL);
+        byte[] body = SmallFile.read(disk, path, hasLevel ? MAGIC_WITH_LEVEL : MAGIC);
+        return StorageFailures.decode(path, () -> decode(body, hasLevel));
     }
 
     private static Identity decode(byte[] body, boolean hasLevel) throws IOException {
@@ -46,6 +52,10 @@ public final class IdentityFile {
     }
 
     static void write(Disk disk, Identity identity) throws IOException {
+        write(disk, "", identity);
+    }
+
+    static void write(Disk disk, String directory, Identity identity) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeUTF(identity.node().value());
@@ -60,7 +70,7 @@ public final class IdentityFile {
         if (hasLevel) {
             out.writeInt(identity.level());
         }
-        SmallFile.replace(disk, "", NAME, hasLevel ? MAGIC_WITH_LEVEL : MAGIC, bytes.toByteArray());
+        SmallFile.replace(disk, directory, NAME, hasLevel ? MAGIC_WITH_LEVEL : MAGIC, bytes.toByteArray());
     }
 
     private static void write(DataOutputStream out, UUID id) throws IOException {

@@ -1,5 +1,10 @@
 package io.ngrid.storage.node;
 
+import io.ngrid.storage.checkpoint.CurrentFile;
+import io.ngrid.storage.log.LogChain;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.storage.log.LogFiles;
+import java.util.List;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
@@ -29,6 +34,9 @@ public final class NodeStorage implements Storage {
     /** Minimum disk size in log segments. Two must be free for offers to be accepted, and the log needs one. */
     private static final int MIN_DISK_SEGMENTS = 4;
 
+    /** Readers ignore a group whose identity has no cluster. No cluster has this ID, so only an operator deletes such a copy. */
+    private static final ClusterId UNKNOWN_CLUSTER = new ClusterId(new UUID(0, 0));
+
     private final Disk disk;
     private final StorageOptions options;
     private final RandomGenerator random;
@@ -48,8 +56,7 @@ public final class NodeStorage implements Storage {
         try {
             Identity identity = nextIdentity(disk, options, random);
             if (identity.cluster() == null && disk.exists(NodeGroup.DIRECTORY)) { // [M1]
-                Segments.deleteTree(disk, NodeGroup.DIRECTORY);
-                StorageFailures.forceDirectory(disk, "");
+                removeOrphanedGroup(disk, identity);
             }
             done = true;
             return new NodeStorage(disk, options, random, identity);
@@ -59,6 +66,32 @@ public final class NodeStorage implements Storage {
             if (!done) {
                 StorageFailures.close(disk, "release the lock");
             }
+        }
+    }
+
+    /** A group without a cluster normally remains from an interrupted formation, but it may also have been copied here without its identity. */
+    private static void removeOrphanedGroup(Disk disk, Identity identity) throws IOException {
+        if (mayHoldData(disk)) {
+            KeptDirectories.moveGroup(disk, new Identity(identity.node(), identity.storage(), UNKNOWN_CLUSTER, identity.start(), identity.level()));
+        } else {
+            Segments.deleteTree(disk, NodeGroup.DIRECTORY);
+            StorageFailures.forceDirectory(disk, "");
+        }
+    }
+
+    private static boolean mayHoldData(Disk disk) throws IOException {
+        if (disk.exists(Segments.path(NodeGroup.DIRECTORY, CurrentFile.FILE))) {
+            return true;
+        }
+        LogChain log = new LogChain();
+        try {
+            log.open(disk, NodeGroup.LOG);
+            log.findEnd();
+            return log.lastIndex > 1;
+        } catch (CorruptionException e) {
+            return !Segments.numbers(disk, NodeGroup.LOG, LogFiles.SUFFIX).isEmpty();
+        } finally {
+            log.close();
         }
     }
 
@@ -181,17 +214,56 @@ public final class NodeStorage implements Storage {
     @Override
     public Identity dropCluster() {
         try {
-            NodeGroup open = group;
-            group = null;
-            if (open != null) {
-                open.close();
-            }
-            replace(new Identity(options.node(), newStorageId(random), null, identity.start()));
+            closeGroup();
+            renewIdentity();
             Segments.deleteTree(disk, NodeGroup.DIRECTORY);
             StorageFailures.forceDirectory(disk, "");
             return identity;
         } catch (IOException e) {
             throw StorageFailures.of(disk, "drop the cluster", e);
+        }
+    }
+
+    /** The identity changes last, because older releases delete a group whose identity has no cluster. */
+    @Override
+    public Identity moveAside() {
+        try {
+            closeGroup();
+            KeptDirectories.moveGroup(disk, identity);
+            renewIdentity();
+            return identity;
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "move the files aside", e);
+        }
+    }
+
+    private void closeGroup() {
+        NodeGroup open = group;
+        group = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private void renewIdentity() throws IOException {
+        replace(new Identity(options.node(), newStorageId(random), null, identity.start()));
+    }
+
+    @Override
+    public List<KeptCopy> keptCopies() {
+        try {
+            return KeptDirectories.list(disk);
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "list the kept files", e);
+        }
+    }
+
+    @Override
+    public void deleteKeptCopy(String directory, Consumer<String> onFile) {
+        try {
+            KeptDirectories.delete(disk, directory, onFile);
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "delete " + directory, e);
         }
     }
 

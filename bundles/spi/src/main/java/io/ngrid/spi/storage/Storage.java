@@ -1,5 +1,6 @@
 package io.ngrid.spi.storage;
 
+import java.util.List;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
 import java.util.function.Consumer;
@@ -41,6 +42,32 @@ public interface Storage extends AutoCloseable {
      * @throws StorageException if that fails
      */
     Identity dropCluster();
+
+    /**
+     * Prepares a refill [D2]: like {@link #dropCluster}, but group 0 becomes a {@link KeptCopy}. May be repeated after a failure.
+     *
+     * @return the new identity
+     * @throws StorageException if that fails
+     */
+    Identity moveAside();
+
+    /**
+     * Lists the kept copies. Any thread that is never interrupted [D4].
+     *
+     * @return the copies by name
+     * @throws StorageException if the directory cannot be read
+     */
+    List<KeptCopy> keptCopies();
+
+    /**
+     * Deletes a kept copy. After a failure, its remains are still listed. Any thread that is never interrupted [D4].
+     *
+     * @param directory the name of the copy
+     * @param deleting called before each file is deleted; may throw to abort
+     * @throws IllegalArgumentException if there is no such copy
+     * @throws StorageException if that fails
+     */
+    void deleteKeptCopy(String directory, Consumer<String> deleting);
 
     /**
      * Persists a higher feature level. Must be called before writing anything of that level. Versions that do not

@@ -10,7 +10,7 @@ import java.util.List;
 public record StorageReport(List<FileCheck> files) {
     /** Advice on corruption when no other node has the data. */
     public static final String WAY_OUT_OF_ONE =
-            "In a single-node cluster, restore the directory from a backup, or move it aside to start empty.";
+            "In a single-node cluster, move the directory aside, and then salvage it, restore a backup or start empty.";
 
     /** Advice on corruption when other nodes have the data. */
     public static final String WAY_OUT_OF_SEVERAL =
@@ -18,7 +18,7 @@ public record StorageReport(List<FileCheck> files) {
                     + " start this node on an older copy, which lacks its later votes and acknowledgements.";
 
     /** Advice on corruption in either case. */
-    public static final String WAYS_OUT = "Keep a copy of the directory. " + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
+    public static final String WAYS_OUT = "Do not delete the directory: it may have the last copy of some data. " + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
 
     /** Copies the list. */
     public StorageReport {

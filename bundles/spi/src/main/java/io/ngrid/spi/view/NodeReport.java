@@ -21,6 +21,8 @@ import java.util.Map;
  * @param upgradeMillis the rest of {@code upgrade.settle}, after which the node raises the feature level if it leads and reaches all voters
  *     [U1]; or {@link #NO_UPGRADE}
  * @param impairments the effects of broken or slow links that the node observes
+ * @param integrity the damage to the node's files, and its checks and repairs
+ * @param keptFiles the files from before its refills
  */
 public record NodeReport(
         String node,
@@ -40,12 +42,17 @@ public record NodeReport(
         List<SetupProblem> problems,
         String policies,
         long upgradeMillis,
-        Impairments impairments) {
+        Impairments impairments, Integrity integrity, List<KeptFiles> keptFiles) {
     /** The voters support no higher feature level, or the node does not report it. */
     public static final long NO_UPGRADE = -1;
 
     /** Keeps a report far below the frame limit. A report with this many consumers may omit others. */
     public static final int MAX_CONSUMERS = 10_000;
+
+    /** Creates a report without damage. */
+    public NodeReport(String node, long ageMillis, NodeState state, String reason, Latency writes, Latency reads, Latency fsyncs, Map<String, Latency> acks, long lagEntries, long diskFreeBytes, long diskTotalBytes, long certificateExpiryMillis, List<ConsumerReport> consumers, List<OverdueSingleton> overdueSingletons, List<SetupProblem> problems, String policies, long upgradeMillis, Impairments impairments) {
+        this(node, ageMillis, state, reason, writes, reads, fsyncs, acks, lagEntries, diskFreeBytes, diskTotalBytes, certificateExpiryMillis, consumers, overdueSingletons, problems, policies, upgradeMillis, impairments, Integrity.NONE, List.of());
+    }
 
     /** Creates a report without impairments. */
     public NodeReport(
@@ -248,6 +255,6 @@ public record NodeReport(
                 problems,
                 policies,
                 upgradeMillis,
-                impairments);
+                impairments, integrity, keptFiles);
     }
 }

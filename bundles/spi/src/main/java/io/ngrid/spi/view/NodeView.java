@@ -384,4 +384,29 @@ public interface NodeView {
     default Stream<byte[]> mapKeys(String map, byte[] from) {
         throw new UnsupportedOperationException("mapKeys");
     }
+
+    /**
+     * Deletes files that this node has kept from before a refill, although they may have the last copy of some data [D2]. Blocks until they are gone.
+     *
+     * @param directory a {@link KeptFiles#directory} of this node
+     * @return a description of the result
+     * @throws IllegalArgumentException if this node keeps no such files
+     * @throws IllegalStateException if a deletion is in progress
+     * @throws io.ngrid.spi.storage.StorageException if a file cannot be deleted
+     * @since 1.10
+     */
+    default String deleteKeptFiles(String directory) {
+        throw new UnsupportedOperationException("deleteKeptFiles");
+    }
+
+    /**
+     * The elements and dead letters of a queue that are set aside in this node's replica, because no intact copy was found. Does not wait
+     * for the cluster.
+     *
+     * @return the elements in ascending order, as {@link ElementStore#change} takes them; empty for an unknown queue
+     * @since 1.10
+     */
+    default List<ElementStore.Stamped> damagedElements(String queue) {
+        return List.of();
+    }
 }

@@ -1,5 +1,7 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.spi.storage.Shortage;
+import java.util.function.Consumer;
 import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
@@ -58,8 +60,11 @@ final class GroupSupervisor implements GroupHost {
     private final MemoryRecovery memory;
     private final LongSupplier clock;
 
-    /** Whether {@link #dropClusterNow} was interrupted, and must be repeated. */
-    private boolean dropping;
+    /** Repeats {@link #leaveNow} if that was interrupted; otherwise null. */
+    private @Nullable Runnable leaving;
+
+    /** Whether the group could not be opened or created for lack of disk space. */
+    private boolean waitsForSpace;
 
     /** The attempts to reopen the group after a lack of memory, since a state was last published. */
     private int attempts;
@@ -102,6 +107,12 @@ final class GroupSupervisor implements GroupHost {
     NodeId leader() {
         ReplicatedGroup group = node.group();
         return group == null || lifecycle.isDegraded() || lifecycle.isRemoved() ? null : group.leader();
+    }
+
+    /** Whether a lack of disk space hinders this node. */
+    boolean lacksSpace() {
+        ReplicatedGroup group = node.group();
+        return group == null ? waitsForSpace : group.lacksSpace();
     }
 
     // ---- opening the group
@@ -208,6 +219,7 @@ final class GroupSupervisor implements GroupHost {
             throw e;
         }
         node.setGroup(group);
+        waitsForSpace = false;
         node.published.groupOpened(bootstrap.state());
         node.status.groupOpened();
         // Before anything is applied, the level is that of the formation entry.
@@ -256,7 +268,7 @@ final class GroupSupervisor implements GroupHost {
             suspension.begin(
                     "the JVM is out of memory (" + OutOfMemory.message(failure) + "); check the application's memory"
                             + " use, or raise -Xmx",
-                    dropping ? this::dropClusterNow : this::reopenIfHeapAvailable,
+                    leaving != null ? leaving : this::reopenIfHeapAvailable,
                     node.now());
         }
         memory.discard(this::degrade);
@@ -277,6 +289,8 @@ final class GroupSupervisor implements GroupHost {
 
     /** Closes the group, and retries the step until it succeeds [D3]. */
     private void suspend(UnfinishedException cause, Runnable step) {
+        Shortage shortage = Shortage.of(cause);
+        waitsForSpace = shortage != null && shortage.isDiskFull();
         suspension.begin(String.valueOf(cause.getMessage()), step, node.now());
         formation.stop();
         boolean large = hasLargeState();
@@ -341,34 +355,40 @@ final class GroupSupervisor implements GroupHost {
         }
     }
 
-    /** Discards this node's damaged files, so that it receives everything from a cluster that works without it [D2]. */
+    /** Moves this node's damaged files aside, so that it receives everything from a cluster that works without it [D2]. */
     void refill(Member leader) {
         LOG.warn(
-                "state=refilling node={} leader={}: deleting the old files, since the other nodes have all data",
+                "state=refilling node={} leader={}: keeping the old files in a subdirectory until the new copy is verified and votes",
                 config.nodeId(),
                 leader);
-        dropCluster();
+        leave(Storage::moveAside);
         lifecycle.reset();
     }
 
+    /** Deletes a provisional cluster, which has never held data [M1]. */
     void dropCluster() {
+        leave(Storage::dropCluster);
+    }
+
+    private void leave(Consumer<Storage> removeFiles) {
         suspension.end();
+        Runnable step = () -> leaveNow(removeFiles);
+        leaving = step;
         try {
-            dropClusterNow();
+            step.run();
         } catch (UnfinishedException e) {
-            suspend(e, this::dropClusterNow);
+            suspend(e, step);
         }
     }
 
-    private void dropClusterNow() {
-        dropping = true;
+    private void leaveNow(Consumer<Storage> removeFiles) {
         ReplicatedGroup group = node.group();
         if (group != null) {
             group.close();
             node.setGroup(null);
         }
-        storage().dropCluster();
-        dropping = false;
+        removeFiles.accept(storage());
+        leaving = null;
         forgetCluster();
         formation.start(null);
         node.reconnect();

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The parts of a node that outlive its group, and its open resources: storage, transport and the current group. Event
- * loop only, except {@link #transport} and {@link #published}.
+ * loop only, except {@link #storage}, {@link #transport} and {@link #published}.
  */
 final class NodeContext implements ProxyLink.Host {
     private static final Logger LOG = LoggerFactory.getLogger(NodeContext.class);
@@ -64,7 +64,7 @@ final class NodeContext implements ProxyLink.Host {
     /** Set before the start completes. The storage owns it. */
     volatile @Nullable Disk disk;
 
-    private @Nullable Storage storage;
+    private volatile @Nullable Storage storage;
     private volatile @Nullable Transport transport;
     private @Nullable PeerDispatcher dispatcher;
 

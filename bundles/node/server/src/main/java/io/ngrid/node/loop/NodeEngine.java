@@ -1,5 +1,7 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.spi.storage.Storage;
+import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
@@ -421,5 +423,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** The known damage to this node's files. Any thread. */
     public Integrity integrity() {
         return node.integrity.get();
+    }
+
+    /** Lists the files from before this node's refills [D2]. Reads the disk, so the thread must never be interrupted [D4]. */
+    public List<KeptCopy> keptCopies() {
+        Storage storage = node.storage();
+        return storage == null ? List.of() : storage.keptCopies();
     }
 }

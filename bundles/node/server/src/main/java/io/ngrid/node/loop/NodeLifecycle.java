@@ -128,9 +128,8 @@ final class NodeLifecycle {
     /** Describes a failure and its remedy. */
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
-            return failure.getMessage() + ". Keep a copy of " + config.dataDirectory() + ". "
-                    + (ConfiguredPeers.hasRemote(config)
-                            ? StorageReport.WAY_OUT_OF_SEVERAL
+            return failure.getMessage() + ". Do not delete " + config.dataDirectory() + ". "
+                    + (ConfiguredPeers.hasRemote(config) ? "Once per start, the node moves its files aside and refills from a leader. " + StorageReport.WAY_OUT_OF_SEVERAL
                             : StorageReport.WAY_OUT_OF_ONE);
         }
         if (MissingFileException.caused(failure)) {

@@ -48,6 +48,7 @@ public final class NodeOperations {
     private final QuorumLossAnalyzer quorumLoss;
     private final BackgroundFileTask verifyTask;
     private final BackgroundFileTask backupTask;
+    private final BackgroundFileTask deleteTask;
     private final List<StatusRequest> statusRequests = new ArrayList<>();
 
     NodeOperations(NodeContext node, GroupSupervisor supervisor) {
@@ -59,6 +60,7 @@ public final class NodeOperations {
         verifyTask = new BackgroundFileTask(node.dependencies.lanes(), node.loop);
         backupTask =
                 new BackgroundFileTask(node.dependencies.lanes(), node.loop, "backup", "a backup is being written");
+        deleteTask = new BackgroundFileTask(node.dependencies.lanes(), node.loop, "delete", "kept files are being deleted");
     }
 
     private NodeClosedException closed() {
@@ -69,6 +71,7 @@ public final class NodeOperations {
     void close() {
         verifyTask.close();
         backupTask.close();
+        deleteTask.close();
         node.transfers.failPending(closed());
         node.membership.failPending(closed());
         statusRequests.forEach(request -> request.result.completeExceptionally(closed()));
@@ -302,6 +305,34 @@ public final class NodeOperations {
                                 + " is the leader, and it or this node runs a release that cannot forward commands: run the command there");
             }
             result.complete(node.send(to, new ManagementMessage(body)));
+        });
+    }
+
+    /** Whether this node and a peer run releases that support a feature level, even if the cluster has not enabled it. */
+    public CompletableFuture<Boolean> supports(NodeId peer, int level) {
+        return submit(result -> result.complete(node.upgrades.supports(peer, level)));
+    }
+
+    /** Whether a lack of disk space hinders this node. */
+    public CompletableFuture<Boolean> lacksSpace() {
+        return submit(result -> result.complete(supervisor.lacksSpace()));
+    }
+
+    /**
+     * Deletes files from before a refill in the background, without checking whether they are needed [D2].
+     *
+     * @return a message for the operator
+     */
+    public CompletableFuture<String> deleteKeptCopies(List<String> directories) {
+        return submit(result -> {
+            Storage storage = node.storage();
+            if (storage == null) {
+                throw closed();
+            }
+            deleteTask.start(step -> {
+                directories.forEach(directory -> storage.deleteKeptCopy(directory, step));
+                return "deleted " + String.join(", ", directories);
+            }, result);
         });
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.node.management;
 
+import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
@@ -71,6 +72,8 @@ public final class ManagementAgent implements AutoCloseable {
     public final LeaderCalls leader;
     public final Consumers consumers = new Consumers();
     private final PeerCalls peers;
+    private final KeptFilesCleaner keptFiles;
+    private final CopyQueries copyQueries;
     private final NodeEngine engine;
     private final NGridConfig config;
     private final Supplier<List<OverdueSingleton>> overdueSingletons;
@@ -98,7 +101,7 @@ public final class ManagementAgent implements AutoCloseable {
 
     public ManagementAgent(
             NGridConfig config,
-            NodeEngine engine,
+            NodeEngine engine, EventLoopClient client,
             Supplier<List<OverdueSingleton>> overdueSingletons,
             ListenerThreads listeners,
             Scheduler scheduler,
@@ -110,6 +113,8 @@ public final class ManagementAgent implements AutoCloseable {
         this.overdueSingletons = overdueSingletons;
         leader = new LeaderCalls(engine);
         peers = new PeerCalls(engine, consumers);
+        keptFiles = new KeptFilesCleaner(config.nodeId(), engine, client);
+        copyQueries = new CopyQueries(engine, client);
         file = savesEvents ? new EventFile(config.dataDirectory()) : null;
         exchange = executor("management");
         disk = executor("management-disk");
@@ -129,6 +134,7 @@ public final class ManagementAgent implements AutoCloseable {
         statusChanged();
         exchange.repeat(TimeUnit.MILLISECONDS.toNanos(REPORT_MILLIS), logged(this::report));
         disk.repeat(TimeUnit.MILLISECONDS.toNanos(REPORT_MILLIS), logged(this::accessDisk));
+        disk.repeat(TimeUnit.MILLISECONDS.toNanos(REPORT_MILLIS), logged(keptFiles::tick));
         started = true;
     }
 
@@ -299,12 +305,13 @@ public final class ManagementAgent implements AutoCloseable {
                         .toList(),
                 policies.get(),
                 engine.upgradeMillis(),
-                status.activity().stability().impairments());
+                status.activity().stability().impairments(), engine.integrity(), keptFiles.report());
         reports.put(status.node(), new Received(report, now));
         Set<NodeId> known =
                 status.peers().stream().map(NodeStatus.PeerView::node).collect(Collectors.toSet());
         reports.keySet().removeIf(node -> !known.contains(node) && !node.equals(status.node()));
         eventsSentNanos.keySet().retainAll(known);
+        copyQueries.retain(known);
         broadcast(
                 new Notice.Report(engine.level() >= DETAILS_LEVEL ? report : withoutDetails(report), events.digest()));
         if (engine.level() >= FeatureLevel.SCHEDULES) {
@@ -340,7 +347,7 @@ public final class ManagementAgent implements AutoCloseable {
                 List.of(),
                 "",
                 report.upgradeMillis(),
-                report.impairments());
+                report.impairments(), report.integrity(), report.keptFiles());
     }
 
     private void received(NodeId from, Notice notice) {
@@ -356,6 +363,10 @@ public final class ManagementAgent implements AutoCloseable {
             scheduler.clock().received(from, clock.epochMillis());
         } else if (notice instanceof Notice.Events more) {
             merge(more.entries());
+        } else if (notice instanceof Notice.CopyQuery query) {
+            copyQueries.received(from, query);
+        } else if (notice instanceof Notice.CopyVerified answer) {
+            keptFiles.received(from, answer);
         } else if (notice instanceof Notice.Call call) {
             leader.received(from, call);
         } else if (notice instanceof Notice.Reply reply) {

@@ -33,6 +33,12 @@ sealed interface Notice {
     /** The reply to a {@link Question}; empty if the node has no management service. */
     record Answer(long id, String text) implements Notice {}
 
+    /** Asks a voter to catch up and verify its copy [D2]. It is repeated with the same ID. The receiver must support feature level 13. */
+    record CopyQuery(long id) implements Notice {}
+
+    /** Answers each {@link CopyQuery} once the verification has passed, with the sender's applied configuration. */
+    record CopyVerified(long id, String cluster, List<String> voters, long replicationQuorum) implements Notice {}
+
     /** The operations that only the leader can run. The codes are part of the wire format. */
     enum Command {
         TRANSFER(1),

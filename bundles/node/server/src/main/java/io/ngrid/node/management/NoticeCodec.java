@@ -1,5 +1,6 @@
 package io.ngrid.node.management;
 
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
@@ -32,6 +33,8 @@ final class NoticeCodec {
     private static final int QUESTION = 7;
     private static final int ANSWER = 8;
     private static final int CLOCK = 9;
+    private static final int COPY_QUERY = 10;
+    private static final int COPY_VERIFIED = 11;
 
     private NoticeCodec() {}
 
@@ -59,6 +62,16 @@ final class NoticeCodec {
             } else if (notice instanceof Notice.Clock clock) {
                 out.u8(CLOCK);
                 out.fixed(clock.epochMillis());
+            } else if (notice instanceof Notice.CopyQuery query) {
+                out.u8(COPY_QUERY);
+                out.fixed(query.id());
+            } else if (notice instanceof Notice.CopyVerified answer) {
+                out.u8(COPY_VERIFIED);
+                out.fixed(answer.id());
+                out.string(answer.cluster());
+                out.varint(answer.voters().size());
+                answer.voters().forEach(out::string);
+                out.varint(answer.replicationQuorum());
             } else if (notice instanceof Notice.Call call) {
                 out.u8(CALL);
                 out.fixed(call.id());
@@ -110,6 +123,8 @@ final class NoticeCodec {
                         in.constant("command", Notice.Command.values(), command -> command.code),
                         in.string());
             case CLOCK -> new Notice.Clock(in.fixed());
+            case COPY_QUERY -> new Notice.CopyQuery(in.fixed());
+            case COPY_VERIFIED -> new Notice.CopyVerified(in.fixed(), in.string(), nodes(in), in.varint());
             case REPLY -> new Notice.Reply(in.fixed(), in.bool(), in.string());
             case HOLDER_QUERY ->
                 new Notice.HolderQuery(in.fixed(), in.string(), in.list(in.varint(), ByteReader::varint));
@@ -147,7 +162,7 @@ final class NoticeCodec {
         boolean details = !report.policies().isEmpty()
                 || report.upgradeMillis() != NodeReport.NO_UPGRADE
                 || !report.impairments().equals(Impairments.NONE)
-                || !report.problems().isEmpty()
+                || DamageCodec.isNeeded(report) || !report.problems().isEmpty()
                 || report.consumers().stream().anyMatch(consumer -> consumer.held() > 0);
         boolean remote = details || report.consumers().stream().anyMatch(consumer -> consumer.remote() > 0);
         if (remote || !report.overdueSingletons().isEmpty()) {
@@ -178,7 +193,8 @@ final class NoticeCodec {
             out.string(problem.name());
             out.string(problem.detail());
         }
-        boolean impaired = !report.impairments().equals(Impairments.NONE);
+        boolean damage = DamageCodec.isNeeded(report);
+        boolean impaired = damage || !report.impairments().equals(Impairments.NONE);
         boolean upgrades = impaired || report.upgradeMillis() != NodeReport.NO_UPGRADE;
         if (upgrades || !report.policies().isEmpty()) { // release 1.5.0 ignores it
             out.string(report.policies());
@@ -188,6 +204,9 @@ final class NoticeCodec {
         }
         if (impaired) { // release 1.9.0 ignores it
             write(out, report.impairments());
+        }
+        if (damage) {
+            DamageCodec.write(out, report);
         }
     }
 
@@ -247,7 +266,9 @@ final class NoticeCodec {
                         details ? problems(in) : List.of(),
                         in.remaining() == 0 ? "" : in.string(),
                         in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint(),
-                        in.remaining() == 0 ? Impairments.NONE : impairments(in)),
+                        in.remaining() == 0 ? Impairments.NONE : impairments(in),
+ in.remaining() == 0 ? Integrity.NONE : DamageCodec.integrity(in),
+ in.remaining() == 0 ? List.of() : DamageCodec.keptFiles(in)),
                 digest);
     }
 

@@ -534,6 +534,11 @@ public final class ReplicatedGroup {
         return storage.room();
     }
 
+    /** Whether the disk is full, or too small for the snapshot that this node needs. */
+    public boolean lacksSpace() {
+        return storage.full().isPresent() || snapshots.lacksSpace();
+    }
+
     public DiskHealth disk() {
         return storage.health();
     }

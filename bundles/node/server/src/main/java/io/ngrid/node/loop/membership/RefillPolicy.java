@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a node with corrupt files may discard them and refill from its peers [D2]: once a cluster that admits
- * learners has a leader without this node. Allowed once per start, because a disk that corrupts files again needs an
+ * Decides when a node with corrupt files may move them aside and refill from its peers [D2]: once a cluster that admits
+ * learners has a leader without this node. That does not prove that the others have all data, so the files are kept.
+ * Allowed once per start, because a disk that corrupts files again needs an
  * operator's attention. Event loop only.
  */
 public final class RefillPolicy {

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.snapshot;
 
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -92,6 +93,7 @@ public final class SnapshotReceiver {
     private @Nullable Transfer transfer;
     private String failure = ""; // of the last attempt
     private long failedIndex;
+    private @Nullable Shortage shortage;
     private boolean stopped; // checkpoint lane only
 
     public SnapshotReceiver(Checkpoints checkpoints, GroupLanes lanes, Host host) {
@@ -214,6 +216,7 @@ public final class SnapshotReceiver {
             transfer = null;
             failure = String.valueOf(e.getMessage());
             failedIndex = current.snapshot.index();
+            shortage = Shortage.of(e);
             LOG.warn(
                     "state=snapshot_failed from={} index={} reason=\"{}\"; it will be sent again",
                     current.from,
@@ -238,6 +241,11 @@ public final class SnapshotReceiver {
             return receiving;
         }
         return receiving.isEmpty() ? failure : receiving + "; previous attempt: " + failure;
+    }
+
+    /** Whether the last snapshot did not fit on the disk, and is still needed. */
+    public boolean lacksSpace() {
+        return shortage != null && shortage.isDiskFull() && host.commitIndex() < failedIndex;
     }
 
     private String progress(Transfer active) {

@@ -1,0 +1,105 @@
+package io.ngrid.storage.node;
+
+import io.ngrid.spi.storage.Disk;
+import org.jspecify.annotations.Nullable;
+import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.api.Printable;
+import java.io.IOException;
+import java.util.ArrayList;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.storage.file.Segments;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.Identity;
+import java.util.regex.Pattern;
+import java.util.function.Consumer;
+import io.ngrid.spi.storage.CorruptionException;
+import java.util.List;
+
+/** The subdirectories {@code kept-*}, which hold the files that a node had before its refills [D2]. Older releases ignore them. */
+final class KeptDirectories {
+    private static final String PREFIX = "kept-";
+
+    /** The log abbreviates storage IDs to this length. */
+    private static final int ID_LENGTH = 8;
+
+    private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f]{" + ID_LENGTH + "}(-[0-9]+)?");
+
+    private KeptDirectories() {}
+
+    static boolean isKept(String path) {
+        return NAME.matcher(path).matches();
+    }
+
+    /**
+     * Moves the group, if it exists, next to a copy of its identity. One rename moves all data, so a crash leaves a complete data
+     * directory in one of the two places.
+     */
+    static void moveGroup(Disk disk, Identity identity) throws IOException {
+        if (!disk.exists(NodeGroup.DIRECTORY)) {
+            return;
+        }
+        String first = PREFIX + identity.storage().toString().substring(0, ID_LENGTH);
+        String directory = first;
+        for (int number = 2; disk.exists(group(directory)); number++) { // the same storage can be rolled back twice
+            directory = first + "-" + number;
+        }
+        disk.delete(Segments.path(NodeGroup.DIRECTORY, Reserve.FILE)); // it has no data, and the new copy needs its space
+        disk.createDirectory(directory);
+        StorageFailures.forceDirectory(disk, "");
+        IdentityFile.write(disk, directory, identity);
+        StorageFailures.rename(disk, directory, NodeGroup.DIRECTORY, group(directory));
+        StorageFailures.forceDirectory(disk, "");
+    }
+
+    static List<KeptCopy> list(Disk disk) throws IOException {
+        List<KeptCopy> copies = new ArrayList<>();
+        for (String name : disk.list("")) {
+            if (isKept(name) && disk.exists(group(name))) {
+                copies.add(new KeptCopy(name, cluster(disk, name)));
+            }
+        }
+        return List.copyOf(copies);
+    }
+
+    private static @Nullable ClusterId cluster(Disk disk, String directory) {
+        try {
+            Identity identity = IdentityFile.read(disk, directory);
+            return identity == null ? null : identity.cluster();
+        } catch (CorruptionException | IOException e) {
+            StorageFailures.rethrowShortage(disk, "read " + directory, e);
+            return null;
+        }
+    }
+
+    /** The identity goes last, because the remains of an interrupted deletion are deleted automatically only if their cluster is known. */
+    static void delete(Disk disk, String directory, Consumer<String> onFile) throws IOException {
+        List<String> names = list(disk).stream().map(KeptCopy::directory).toList();
+        if (!names.contains(directory)) {
+            throw new IllegalArgumentException("nothing was deleted: " + disk.root() + " has no kept files named " + Printable.value(directory)
+                    + (names.isEmpty() ? "; use the node that ngrid:findings names" : "; it has " + String.join(", ", names)));
+        }
+        if (!disk.isLink(directory)) {
+            deleteInSteps(disk, group(directory), onFile);
+            StorageFailures.forceDirectory(disk, directory);
+        }
+        Segments.deleteTree(disk, directory);
+    }
+
+    /** Unlike {@link Segments#deleteTree}, this can be aborted, so that a large copy does not delay the node's stop. */
+    private static void deleteInSteps(Disk disk, String path, Consumer<String> onFile) throws IOException {
+        onFile.accept(path);
+        disk.deleteInvalidNames(path);
+        List<String> names = disk.isLink(path) ? List.of() : disk.list(path);
+        for (String name : names) {
+            deleteInSteps(disk, Segments.path(path, name), onFile);
+        }
+        if (!names.isEmpty()) {
+            StorageFailures.forceDirectory(disk, path);
+        }
+        disk.delete(path);
+    }
+
+    private static String group(String directory) {
+        return Segments.path(directory, NodeGroup.DIRECTORY);
+    }
+}
