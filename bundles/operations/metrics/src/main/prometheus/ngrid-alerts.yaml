@@ -149,6 +149,15 @@ groups:
           summary: "{{ $labels.instance }} has a full disk."
           description: Free space; the node resumes automatically.
 
+      # A repair usually ends before NGridFinding would report the damage.
+      - alert: NGridStorageRepaired
+        expr: increase(ngrid_storage_repaired_files_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has repaired damaged files within the last hour."
+          description: Check its disk and memory for faults, and replace the disk if this repeats.
+
       - alert: NGridCertificateExpiring
         expr: ngrid_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         for: 10m

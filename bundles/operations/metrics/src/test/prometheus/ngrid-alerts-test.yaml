@@ -640,3 +640,17 @@ tests:
             exp_annotations:
               summary: "The cluster ngrid has the finding maps-memory."
               description: The console and ngrid:findings describe it, and what to do.
+
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_storage_repaired_files_total{job="ngrid",instance="a"}', values: 0x10 1x80}
+    alert_rule_test:
+      - {alertname: NGridStorageRepaired, eval_time: 5m, exp_alerts: []}
+      - alertname: NGridStorageRepaired
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: a has repaired damaged files within the last hour.
+              description: Check its disk and memory for faults, and replace the disk if this repeats.
+      - {alertname: NGridStorageRepaired, eval_time: 80m, exp_alerts: []}

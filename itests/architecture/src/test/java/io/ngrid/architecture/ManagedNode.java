@@ -62,7 +62,7 @@ final class ManagedNode implements AutoCloseable {
     }
 
     private static final Set<String> CLUSTER_ACTIONS =
-            Set.of("leader-transfer", "node-promote", "node-remove", "quorum-set", "upgrade", "force-recover");
+            Set.of("leader-transfer", "node-promote", "node-remove", "quorum-set", "upgrade", "force-recover", "kept-files-delete");
     private static final Duration DAY = Duration.ofDays(1);
 
     /** Acquisitions raise the tokens too, but far less than this. */
@@ -250,7 +250,9 @@ final class ManagedNode implements AutoCloseable {
         return new State(
                 objects,
                 Map.of(
-                        Effect.LOCKS,
+                        // This node has no damaged elements, so the effect is that their deletion is audited.
+ Effect.CONTENT, view.events().stream().filter(event -> event.action().equals("element-delete-damaged")).toList(),
+Effect.LOCKS,
                         List.of(tokens, locks),
                         Effect.CONNECTIONS,
                         gateway.connections().size(),

@@ -161,6 +161,7 @@ final class ManagementOperations {
                     "element-delete --force q READY",
                     "Queue.deleteElement READY",
                     "POST element/delete queue=q sequence=READY"),
+            row(CONTENT, "element-delete-damaged --force q", "Queue.deleteDamagedElements 0", "POST element/delete-damaged queue=q confirm=0"),
             row(CONTENT, "map-put m k new", "Map.putText k new", "POST map/put map=m key=k value=new"),
             row(
                     CONTENT,
@@ -207,6 +208,7 @@ final class ManagementOperations {
                     "POST cluster/transfer-leadership node=node-2"),
             row(CLUSTER, "node-promote node-2", "Node.promote node-2", "POST cluster/promote node=node-2"),
             row(CLUSTER, "node-remove --force node-2", "Node.remove node-2", "POST cluster/remove node=node-2"),
+            row(CLUSTER, "kept-files-delete --force kept-00000000", "Node.deleteKeptFiles kept-00000000"),
             row(CLUSTER, "quorum-set 1", "Node.changeReplicationQuorum majority"),
             row(CLUSTER, "upgrade", "Node.upgrade", "Node.upgradeWithoutAbsent", "POST cluster/upgrade"),
             row(CLUSTER, "Node.forceRecover yes-lose-what-only-missing-nodes-have"));

@@ -185,6 +185,24 @@ public interface NodeMXBean {
     @Description(value = "Size of the disk of the data directory; -1 if unknown.", unit = "bytes")
     long getDiskTotalBytes();
 
+    @Description("End of the last complete background check of the files, as an ISO 8601 time; empty if there was none.")
+    String getLastStorageCheck();
+
+    @Description("Damaged elements that this node has received from its peers since it started.")
+    long getRepairedElements();
+
+    @Description("Damaged queue files that this node has rewritten since it started.")
+    long getRepairedFiles();
+
+    @Description("Damaged queue files that this node still has to rewrite.")
+    long getDamagedFiles();
+
+    @Description("Queued elements that this node cannot read.")
+    long getMissingElements();
+
+    @Description("Elements of which no reachable member has an intact copy; 0 unless this node leads.")
+    long getLostElements();
+
     @Description("Expiry of the node's certificate, as an ISO 8601 time; empty without TLS.")
     String getCertificateExpiry();
 
@@ -266,6 +284,9 @@ public interface NodeMXBean {
     String forceRecover(
             @Description("Empty for a dry run; 'yes-lose-what-only-missing-nodes-have' to recover.")
                     String confirmation);
+
+    @Description("WARNING: can lose data. Deletes files that this node has kept from before a refill, which may be the last copy of some data.")
+    String deleteKeptFiles(@Description("The subdirectory that the finding files-kept names.") String directory);
 
     @Description("Progress of the running restore or import operation; empty if none is running.")
     String getRestoreProgress();

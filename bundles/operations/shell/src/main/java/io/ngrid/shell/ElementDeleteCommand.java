@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.admin.DamagedElements;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -18,6 +19,12 @@ public final class ElementDeleteCommand extends ConfirmedCommand {
 
     @Override
     void run(Output out) {
+        DamagedElements damaged = queues().damagedElement(queue, sequence).orElse(null);
+        if (damaged != null) {
+            confirm("Delete the damaged element " + sequence + " of queue " + queue + " (" + damaged.remark() + ")",
+                    () -> out.note(queues().deleteElement(queue, sequence).text()), out);
+            return;
+        }
         String state = Formats.word(queues().element(queue, sequence).state());
         confirm(
                 "Delete the " + state + " element " + sequence + " of queue " + queue,

@@ -1,5 +1,7 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.view.Integrity;
+import io.ngrid.spi.admin.DamagedElements;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -463,7 +465,33 @@ class CommandsTest {
     }
 
     @Test
+    void deletesDamagedElementsWithoutReadingThemAndNamesUnaskedMembers() {
+        DamagedElements damaged = new DamagedElements(1, List.of("node-2"));
+        results.put("damagedElement", Optional.of(damaged));
+        results.put("damagedElements", damaged);
+        results.put("deleteDamagedElements", new ChangeResult.DeletedDamaged(damaged));
+        List<String> prompts = new ArrayList<>();
+        Session yes = fake(Session.class, (self, method, args) -> {
+            prompts.add((String) args[0]);
+            return "yes";
+        });
+
+        run(new ElementDeleteCommand(), "queue", ORDERS, "sequence", 5L, "session", yes);
+        run(new ElementDeleteDamagedCommand(), "queue", ORDERS, "session", yes);
+
+        assertThat(prompts).hasSize(2).allMatch(prompt -> prompt.contains("node-2 could not be asked"));
+        assertThat(calls).contains(" deleteElement[orders, 5]", " deleteDamagedElements[orders, 1]").doesNotContain(" element[orders, 5]");
+    }
+
+    @Test
+    void describesChecksAndRepairs() {
+        assertThat(NodeStatsCommand.describe("node-1", new Integrity(1_500, 2, 1, 3, "", 4, 0, List.of(), List.of(), "")))
+                .isEqualTo("Files of node-1: last complete check 1970-01-01T00:00:01Z; repaired 2 elements and 1 file; still damaged: 4 elements and 3 files");
+    }
+
+    @Test
     void deletesElementOnlyAfterYes() {
+        results.put("damagedElement", Optional.empty());
         results.put("element", element(5));
         assertThat(run(new ElementDeleteCommand(), "queue", ORDERS, "sequence", 5L, "session", answering("no")))
                 .isEqualTo("nothing was changed");

@@ -67,6 +67,14 @@ public sealed interface ChangeResult {
         }
     }
 
+    /** Elements without an intact copy were given up. */
+    record DeletedDamaged(DamagedElements elements) implements ChangeResult {
+        @Override
+        public String summary() {
+            return join("deleted " + elements.countText(), elements.count() == 0 ? "" : elements.remark());
+        }
+    }
+
     /** A queue was paused. */
     record Paused(long held) implements ChangeResult {
         @Override

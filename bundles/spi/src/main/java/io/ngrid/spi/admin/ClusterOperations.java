@@ -38,6 +38,9 @@ public interface ClusterOperations {
 
     /** Recovers from quorum loss on this node; a dry run unless {@code confirmed}. */
     String forceRecover(boolean confirmed);
+
+    /** See {@link io.ngrid.spi.view.NodeView#deleteKeptFiles}. */
+    String deleteKeptFiles(String directory);
     /** Writes a backup on this node. */
     String backup(Path directory, Consumer<String> progress);
     /** Loads a backup from this node's disk. */

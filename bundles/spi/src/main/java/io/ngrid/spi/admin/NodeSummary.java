@@ -1,5 +1,6 @@
 package io.ngrid.spi.admin;
 
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
@@ -15,6 +16,7 @@ import io.ngrid.spi.view.MemberRole;
  * @param diskTotalBytes -1 if unknown
  * @param certificateExpiryMillis epoch milliseconds; 0 without TLS or if unknown
  * @param unreachableMillis the time since the last message of a disconnected node; -1 if it is connected, or has sent none since this node started
+ * @param integrity the damage to its files, and its checks and repairs; {@link Integrity#NONE} if unknown
  */
 public record NodeSummary(
         String node,
@@ -36,4 +38,10 @@ public record NodeSummary(
         long diskTotalBytes,
         long certificateExpiryMillis,
         int consumers,
-        long unreachableMillis) {}
+        long unreachableMillis, Integrity integrity) {
+
+    /** Creates the summary of a node that reports no integrity. */
+    public NodeSummary(String node, boolean local, String address, String state, String reason, boolean leader, MemberRole role, String version, long lagEntries, DiskHealth disk, long reportAgeMillis, Latency writes, Latency reads, Latency fsyncs, Latency acks, long diskFreeBytes, long diskTotalBytes, long certificateExpiryMillis, int consumers, long unreachableMillis) {
+        this(node, local, address, state, reason, leader, role, version, lagEntries, disk, reportAgeMillis, writes, reads, fsyncs, acks, diskFreeBytes, diskTotalBytes, certificateExpiryMillis, consumers, unreachableMillis, Integrity.NONE);
+    }
+}

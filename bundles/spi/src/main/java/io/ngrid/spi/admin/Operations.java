@@ -57,6 +57,7 @@ public final class Operations {
             new Operation(MANAGER, as("backup"), as("Node.backup"), FILES),
             new Operation(MANAGER, as("restore"), as("Node.restore", "Node.restoreQueue", "Node.restoreMap"), FILES),
             new Operation(MANAGER, as("import"), as("Node.importLines"), FILES),
+            new Operation(ADMIN, as("kept-files-delete"), as("Node.deleteKeptFiles"), FILES),
             new Operation(ADMIN, as("release-install"), as("Node.installRelease"), FILES),
             new Operation(ADMIN, as("tls-init"), none("it must work before a node runs"), FILES),
             // Queues
@@ -100,6 +101,7 @@ public final class Operations {
             new Operation(MANAGER, as("element-deliver"), as("Queue.deliverElement"), as("POST element/deliver")),
             new Operation(MANAGER, as("element-move"), as("Queue.moveElement"), as("POST element/move")),
             new Operation(MANAGER, as("element-delete"), as("Queue.deleteElement"), as("POST element/delete")),
+            new Operation(MANAGER, as("element-delete-damaged"), as("Queue.deleteDamagedElements"), as("POST element/delete-damaged")),
             // Searches
             new Operation(
                     VIEWER,

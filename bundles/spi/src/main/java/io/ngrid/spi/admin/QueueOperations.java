@@ -1,5 +1,6 @@
 package io.ngrid.spi.admin;
 
+import java.util.Optional;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferResult;
@@ -70,6 +71,20 @@ public interface QueueOperations {
     ElementView element(String queue, long sequence);
     /** Deletes an element. */
     ChangeResult deleteElement(String queue, long sequence);
+
+    /** Counts the elements and dead letters of a queue that are set aside as damaged. */
+    DamagedElements damagedElements(String queue);
+
+    /** Present if an element is damaged, so that it can be deleted but not read. */
+    Optional<DamagedElements> damagedElement(String queue, long sequence);
+
+    /**
+     * Deletes all {@link #damagedElements}.
+     *
+     * @param confirmed their number
+     * @throws IllegalArgumentException if the queue has another number of them; nothing was changed
+     */
+    ChangeResult deleteDamagedElements(String queue, long confirmed);
     /** Returns a dead letter to its queue. */
     ChangeResult retryElement(String queue, long sequence);
     /** Ends the delay of an element. */

@@ -309,6 +309,36 @@ abstract class NodeAttributes extends DescribedMBean implements NodeMXBean {
     }
 
     @Override
+    public String getLastStorageCheck() {
+        return OpenData.time(summary().integrity().lastCheckMillis());
+    }
+
+    @Override
+    public long getRepairedElements() {
+        return summary().integrity().repairedElements();
+    }
+
+    @Override
+    public long getRepairedFiles() {
+        return summary().integrity().repairedFiles();
+    }
+
+    @Override
+    public long getDamagedFiles() {
+        return summary().integrity().damagedFiles();
+    }
+
+    @Override
+    public long getMissingElements() {
+        return summary().integrity().missingElements();
+    }
+
+    @Override
+    public long getLostElements() {
+        return summary().integrity().lostElements();
+    }
+
+    @Override
     public String getCertificateExpiry() {
         return OpenData.time(summary().certificateExpiryMillis());
     }

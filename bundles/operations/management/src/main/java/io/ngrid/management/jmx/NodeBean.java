@@ -155,6 +155,11 @@ final class NodeBean extends NodeAttributes implements NotificationEmitter {
     }
 
     @Override
+    public String deleteKeptFiles(String directory) {
+        return operation(() -> cluster().deleteKeptFiles(directory.strip()));
+    }
+
+    @Override
     public String promote(String nodeId) {
         return operation(() -> cluster().promote(nodeId));
     }

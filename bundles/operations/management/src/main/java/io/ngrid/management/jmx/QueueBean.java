@@ -365,6 +365,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public String deleteDamagedElements(long count) {
+        return operation(() -> queues().deleteDamagedElements(name, count).text());
+    }
+
+    @Override
     public String moveElement(long sequence, String targetQueue) {
         return operation(() -> queues().moveElement(name, sequence, targetQueue).text());
     }

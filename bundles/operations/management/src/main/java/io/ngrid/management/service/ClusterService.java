@@ -77,6 +77,11 @@ record ClusterService(NodeView view, Audit audit, Installations installations) i
     }
 
     @Override
+    public String deleteKeptFiles(String directory) {
+        return audit.run("kept-files-delete", view.status().node().value(), () -> view.deleteKeptFiles(directory));
+    }
+
+    @Override
     public String backup(Path directory, Consumer<String> progress) {
         return audit.run("backup", directory.toString(), () -> view.backup(directory, progress));
     }

@@ -33,8 +33,8 @@ final class Findings {
      * and what is slow. Other codes follow in alphabetical order.
      */
     private static final List<String> URGENT = List.of("""
-            forming no-leader writes-refused node-degraded node-refused disk-full shortage subscription-full
-            link-broken node-unreachable node-not-serving voter-behind membership elections gateway realm-unavailable
+            forming no-leader writes-refused node-degraded node-refused storage-unrepairable element-damaged disk-full shortage subscription-full
+            link-broken node-unreachable node-not-serving voter-behind storage-damaged files-kept membership elections gateway realm-unavailable
             disk-low node-memory queue-memory queue-disk maps-memory queue-full
             codec-missing component-failed listener-refused listener-failing handler-hung key-blocked not-selected retrying stalled singleton-overdue schedule-blocked schedule-overdue no-consumer messages-missed
             leases-endangered writes-throttled node-lagging disk-slow node-slow certificate""".split("\\s"));
@@ -85,6 +85,7 @@ final class Findings {
                 .check(status, nowMillis));
         Collection<NodeReport> current = new TreeMap<>(Summaries.currentReports(status, reports)).values();
         found.addAll(ImpairmentFindings.of(current));
+        found.addAll(DamageFindings.of(status.leader(), status.featureLevel(), current));
         found.addAll(SetupFindings.of(current, nodes.size()));
         found.addAll(ConventionFindings.of(status, current, consumers));
         for (NodeReport report : current) {

@@ -60,7 +60,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, Lis
                     Severity.CRITICAL,
                     "node-degraded",
                     "is degraded" + reason,
-                    "Follow the advice in its log. If its data is damaged, restart it with an empty data directory.");
+                    "Follow the advice in its log. Do not delete its data directory, which may have the last copy of some data. A node with corrupt files refills automatically, once per start, when the others have a leader.");
         } else if (node.state().equals(NodeState.REFUSED.name())) {
             add(
                     Severity.CRITICAL,

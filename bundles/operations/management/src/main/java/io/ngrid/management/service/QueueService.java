@@ -1,5 +1,6 @@
 package io.ngrid.management.service;
 
+import io.ngrid.spi.admin.DamagedElements;
 import static io.ngrid.spi.settings.Settings.QUEUE;
 
 import io.ngrid.api.DeadLetter;
@@ -263,12 +264,32 @@ final class QueueService implements QueueOperations {
     public ChangeResult deleteElement(String queue, long sequence) {
         return audited("element-delete", target(queue, sequence), () -> {
             QueueAdmin<byte[]> admin = open(queue).admin();
-            long held = isHeld(queue, admin, sequence) ? 1 : 0;
+            Optional<DamagedElements> damaged = new QueueDamage(view, queue).one(sequence);
+            long held = damaged.isEmpty() && isHeld(queue, admin, sequence) ? 1 : 0;
             if (!admin.delete(sequence)) {
                 throw missing(queue, sequence);
             }
-            return new ChangeResult.Deleted(held);
+            return damaged.isPresent() ? new ChangeResult.DeletedDamaged(damaged.get()) : new ChangeResult.Deleted(held);
         });
+    }
+
+    @Override
+    public DamagedElements damagedElements(String queue) {
+        return damage(queue).all();
+    }
+
+    @Override
+    public Optional<DamagedElements> damagedElement(String queue, long sequence) {
+        return damage(queue).one(sequence);
+    }
+
+    @Override
+    public ChangeResult deleteDamagedElements(String queue, long confirmed) {
+        return audited("element-delete-damaged", queue, () -> damage(queue).deleteAll(confirmed));
+    }
+
+    private QueueDamage damage(String queue) {
+        return new QueueDamage(view, catalog.queue(queue).name());
     }
 
     @Override

@@ -1,0 +1,123 @@
+package io.ngrid.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.ngrid.testkit.Observes;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import io.ngrid.api.Codecs;
+import io.ngrid.spi.message.ManagementMessage;
+import org.junit.jupiter.api.Test;
+import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
+import java.util.ArrayList;
+import io.ngrid.testkit.Timeouts;
+import org.junit.jupiter.api.io.TempDir;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import io.ngrid.spi.admin.Finding;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.List;
+import io.ngrid.testkit.Ports;
+import static io.ngrid.architecture.OperatorShell.printed;
+import static io.ngrid.architecture.WatchedNode.eventually;
+
+/** Damages the files of running nodes, expects the findings, and follows their advice. */
+@Tag("slow")
+class DamageConditionsTest {
+    private static final String KEPT = "files-kept";
+
+    @TempDir
+    Path directory;
+
+    private int[] ports = Ports.free(3);
+    private final List<WatchedNode> started = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        started.forEach(WatchedNode::close);
+    }
+
+    @Test
+    @Observes(findings = "files-kept")
+    void keptFilesSurviveARestartAndEndWithThePromotion() throws Exception {
+        WatchedNode refilled = start(1, damagedDiskOfFirstNode());
+        WatchedNode other = started.get(2);
+        awaitFinding(other, KEPT, "votes again");
+        eventually().until(refilled.node::canServe);
+        refilled.close();
+
+        WatchedNode restarted = start(1, refilled.disk);
+        String advice = awaitFinding(restarted, KEPT, "votes again").advice();
+        eventually().ignoreExceptions().untilAsserted(() -> run(other, printed(advice, "node-promote")));
+
+        restarted.awaitEndOf(KEPT);
+        assertThat(restarted.disk.files()).noneMatch(path -> path.startsWith("kept-"));
+    }
+
+    @Test
+    @Tag("full")
+    void nodeWithoutRoomForANewLogRefillsOnceTheOthersHaveVerifiedTheirCopies() throws Exception {
+        MemoryDisk disk = damagedDiskOfFirstNode();
+        disk.capacity(disk.usedBytes() + 4_096);
+        WatchedNode refilled = start(1, disk);
+
+        eventually().until(refilled.node::canServe);
+
+        refilled.awaitEndOf(KEPT);
+        assertThat(disk.files()).noneMatch(path -> path.startsWith("kept-"));
+    }
+
+    @Test
+    @Tag("full")
+    void onlyAnOperatorMakesRoomWhileAVoterDoesNotVerifyItsCopy() throws Exception {
+        MemoryDisk disk = damagedDiskOfFirstNode();
+        started.get(1).dropped = (sender, message) -> message instanceof ManagementMessage;
+        WatchedNode refilled = start(1, disk);
+        refilled.freeBytes = 1 << 20;
+
+        String advice = awaitFinding(refilled, KEPT, "no room").advice();
+        eventually().during(Duration.ofSeconds(5)).until(() -> !refilled.findings(KEPT).isEmpty());
+        run(refilled, printed(advice, "kept-files-delete"));
+
+        assertThat(disk.files()).noneMatch(path -> path.startsWith("kept-"));
+        refilled.awaitEndOf(KEPT);
+    }
+
+    /** Starts three nodes, stops the first, and destroys its vote. */
+    private MemoryDisk damagedDiskOfFirstNode() throws IOException {
+        for (int number = 1; number <= 3; number++) {
+            start(number, new MemoryDisk(number));
+        }
+        WatchedNode first = started.get(0);
+        first.node.queue("orders", Codecs.string()).add("order");
+        eventually().until(() -> started.stream().allMatch(each -> each.node.canServe()));
+        first.close();
+        destroyVote(first.disk);
+        return first.disk;
+    }
+
+    private static void destroyVote(MemoryDisk disk) {
+        disk.overwrite("group-0/vote", 0, new byte[disk.content("group-0/vote").length]);
+    }
+
+    private static Finding awaitFinding(WatchedNode node, String code, String text) {
+        return eventually().until(() -> node.management.monitoring().allFindings().stream()
+                .filter(finding -> finding.code().equals(code) && finding.summary().contains(text)).findAny(), Optional::isPresent).orElseThrow();
+    }
+
+    private static void run(WatchedNode node, String command) throws Exception {
+        OperatorShell.run(node.management, command);
+    }
+
+    private WatchedNode start(int number, MemoryDisk disk) throws IOException {
+        WatchedNode node = new WatchedNode(Timeouts.config()
+                .nodeId("node-" + number)
+                .port(ports[number - 1])
+                .peers(IntStream.of(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new))
+                .heartbeat(Duration.ofMillis(50))
+                .dataDirectory(directory.resolve("node-" + number)).build(), disk);
+        started.add(node);
+        return node;
+    }
+}
