@@ -1,5 +1,12 @@
 package io.ngrid.architecture;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.nio.charset.StandardCharsets;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import java.util.stream.Stream;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.spi.admin.QueueOperations;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.testkit.Observes;
 import java.util.stream.IntStream;
@@ -82,6 +89,83 @@ class DamageConditionsTest {
 
         assertThat(disk.files()).noneMatch(path -> path.startsWith("kept-"));
         refilled.awaitEndOf(KEPT);
+    }
+
+    @Test
+    @Observes(findings = {"element-damaged", "storage-unrepairable"})
+    void singleNodeDeletesDamagedElementsAsAdvised() throws Exception {
+        ports = Ports.free(1);
+        WatchedNode alone = start(1, new MemoryDisk(1));
+        DistributedQueue<String> queue = alone.node.queue("orders", Codecs.string());
+        queue.addAll(List.of("dead", "second", "third", "intact"));
+        queue.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow().reject("rejected");
+        damage(alone, "dead", "second", "third");
+        alone.view.verify();
+        String advice = awaitFinding(alone, "element-damaged", "sequences 2, 3").advice();
+        alone.awaitFinding("element-damaged", "orders.dlq");
+        QueueOperations queues = alone.management.queues(new Actor("alice", Actor.Channel.JMX));
+        assertThatThrownBy(() -> queues.deleteDamagedElements("orders", 2)).hasMessageContaining("has 3 damaged elements");
+
+        run(alone, "ngrid:element-delete orders 2");
+        run(alone, printed(advice, "element-delete-damaged"));
+
+        assertThat(alone.view.events()).map(ClusterEvent::result).contains(
+                "deleted 1 damaged element; all members were asked for an intact copy", "deleted 2 damaged elements; all members were asked for an intact copy");
+        assertThat(queue).containsExactly("intact");
+        alone.awaitEndOf("element-damaged");
+
+        destroyVote(alone.disk);
+        alone.view.verify();
+        alone.awaitFinding("storage-unrepairable", "node-1");
+    }
+
+    @Test
+    @Observes(findings = "storage-damaged")
+    void damagedFileIsReportedUntilThereIsRoomToRewriteIt() throws Exception {
+        ports = Ports.free(1);
+        WatchedNode alone = start(1, new MemoryDisk(1));
+        DistributedQueue<String> queue = alone.node.queue("orders", Codecs.string());
+        queue.addAll(List.of("damaged", "intact"));
+        damage(alone, "damaged");
+        alone.disk.capacity(0);
+        alone.view.verify();
+        alone.awaitFinding("storage-damaged", "node-1");
+
+        alone.disk.clearFaults();
+        alone.awaitEndOf("storage-damaged");
+    }
+
+    @Test
+    @Tag("full")
+    void keptFilesOutlastThePromotionWhileTheNewCopyLacksAnElement() throws Exception {
+        WatchedNode refilled = start(1, damagedDiskOfFirstNode());
+        String advice = awaitFinding(refilled, KEPT, "votes again").advice();
+        eventually().until(refilled.node::canServe);
+        List<WatchedNode> running = started.subList(1, 4);
+        running.forEach(node -> damage(node, "order"));
+        running.forEach(node -> node.view.verify());
+        String deletion = awaitFinding(refilled, "element-damaged", "sequence 1").advice();
+
+        eventually().ignoreExceptions().untilAsserted(() -> run(refilled, printed(advice, "node-promote")));
+        awaitFinding(refilled, KEPT, "lacks no element");
+        started.get(1).close();
+        awaitFinding(refilled, "element-damaged", "node-2 could not be asked");
+        eventually().during(Duration.ofSeconds(4)).until(() -> !refilled.findings(KEPT).isEmpty());
+
+        run(refilled, printed(deletion, "element-delete"));
+        assertThat(refilled.view.events()).anyMatch(event -> event.result().contains("node-2 could not be asked"));
+        refilled.awaitEndOf(KEPT);
+    }
+
+    /** Flips a bit in each of some elements, after a backup has forced them into the queue's files. */
+    private void damage(WatchedNode node, String... elements) {
+        node.view.backup(directory.resolve("backup-" + node.node.id()), progress -> {});
+        for (String path : node.disk.files()) {
+            if (path.startsWith("group-0/") && path.endsWith(".seg")) {
+                String content = new String(node.disk.content(path), StandardCharsets.ISO_8859_1);
+                Stream.of(elements).filter(content::contains).forEach(element -> node.disk.flipBit(path, content.indexOf(element), 0));
+            }
+        }
     }
 
     /** Starts three nodes, stops the first, and destroys its vote. */

@@ -178,7 +178,7 @@ class ThreeFrameworksIT {
             awaitState(server, "DEGRADED");
             assertThat((String) server.getAttribute(new ObjectName("io.ngrid:type=Node,node=node-1"), "Reason"))
                     .startsWith("group-0/log/0000000000000001.log is corrupt at offset " + FIRST_ENTRY + ": ")
-                    .contains("Keep a copy of " + directory.resolve("data-0"));
+                    .contains("Do not delete " + directory.resolve("data-0"));
             container(2).bundle("io.ngrid.node").start();
             container(3).bundle("io.ngrid.node").start();
             awaitState(server, "FOLLOWER");

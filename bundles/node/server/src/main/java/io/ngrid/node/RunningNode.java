@@ -1,5 +1,10 @@
 package io.ngrid.node;
 
+import java.util.stream.LongStream;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import io.ngrid.spi.view.ElementStore;
+import io.ngrid.node.state.ElementStamps;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
@@ -158,6 +163,24 @@ final class RunningNode extends NodeHandle
     @Override
     public String deleteKeptFiles(String directory) {
         return LeaderCalls.await(parts.engine.operations().deleteKeptCopies(List.of(directory)), "while deleting the kept files");
+    }
+
+    @Override
+    public List<ElementStore.Stamped> damagedElements(String queue) {
+        GridState state = applied();
+        QueueState found = state.queue(queue);
+        if (found == null) {
+            return List.of();
+        }
+        return Stream.concat(damaged(found), damaged(state.deadLettersOf(found)))
+                .distinct() // a queue without a separate dead-letter queue is asked twice
+                .sorted(Comparator.comparingLong(ElementStore.Stamped::sequence))
+                .toList();
+    }
+
+    private static Stream<ElementStore.Stamped> damaged(QueueState queue) {
+        return LongStream.iterate(queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1))
+                .mapToObj(sequence -> new ElementStore.Stamped(sequence, ElementStamps.of(queue.record(sequence))));
     }
 
     @Override

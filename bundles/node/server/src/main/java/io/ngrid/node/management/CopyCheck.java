@@ -65,8 +65,7 @@ final class CopyCheck {
             notBeforeNanos = System.nanoTime() + PAUSE_AFTER_DAMAGE_NANOS;
             return null;
         }
-        // The verification may have ended, and found a gap, since the first look at the integrity.
-        return report != null && engine.integrity().isIntact() ? configuration : null;
+        return report == null ? null : configuration;
     }
 
     /** The applied configuration, if this node is in service and its promotion is complete. */
@@ -86,8 +85,19 @@ final class CopyCheck {
         long appended = status.log().flushedIndex() + status.log().lagEntries();
         return client.readIndex(CATCH_UP_NANOS)
                 .thenCompose(read -> save(Math.max(read.index(), appended)))
-                .thenCompose(saved -> engine.operations().verify())
+                .thenCompose(saved -> requireNoGaps())
+.thenCompose(complete -> engine.operations().verify())
+.thenCompose(report -> requireNoGaps().thenApply(complete -> report)) // a snapshot may have replaced the files
                 .whenComplete((report, failure) -> LOG.debug("node={} has checked its copy", status.node(), failure));
+    }
+
+    /** A gap passes the verification, and the integrity counts it only after the peers have been asked for it. */
+    private CompletableFuture<Void> requireNoGaps() {
+        return engine.operations().repairs().thenAccept(repairs -> {
+            if (!repairs.files().isEmpty()) {
+                throw new IllegalStateException("some files are damaged or have gaps");
+            }
+        });
     }
 
     /** A checkpoint is durable even with {@code durability = os}, and puts all bodies into files that can be verified. */
