@@ -1,5 +1,7 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.spi.storage.ShortageException;
+import io.ngrid.spi.storage.Shortage;
 import java.util.function.LongFunction;
 import java.util.LinkedHashMap;
 import java.util.TreeMap;
@@ -101,7 +103,7 @@ private final Map<Part, List<Long>> gaps = new LinkedHashMap<>();
                     "the snapshot at entry " + index + " needs " + ((needed >> 20) + 1)
                             + " MiB in addition to the current state, but the disk of " + disk.root() + " has "
                             + (free >> 20) + " MiB free: free up space or enlarge the disk",
-                    null);
+                    new ShortageException(Shortage.SPACE, directory(), null));
         }
     }
 
