@@ -29,6 +29,7 @@
     </AD>
     <AD id="maps.memory.max" name="maps.memory.max" type="String" required="false" default="134217728" description="Heap for all maps: keys, values and 128 bytes per entry. Beyond it, only small maps can grow, and other growth throws StorageFullException. The leader's value applies. Allowed: 64K to 1T"/>
     <AD id="queues.memory.max" name="queues.memory.max" type="String" required="false" default="" description="The memory budget for the dead letters, the delayed, blocked and in-flight elements, and the deduplication keys of all queues. The lowest value of the connected nodes applies. Empty: about half of the heap. Allowed: 64K to 1T"/>
+    <AD id="storage.check.interval" name="storage.check.interval" type="String" required="false" default="7d" description="How often the node reads all its files in the background, to find damage while its peers can still repair it. Allowed: 1s to 365d, or off"/>
     <AD id="downtime.max" name="downtime.max" type="String" required="false" default="" description="Longest cluster outage that counts towards delays and TTLs. A longer one is not counted at all. The new leader's value applies. Empty: 30d, except in clusters from early builds. Allowed: 0 to 3650d"/>
     <AD id="heartbeat" name="heartbeat" type="String" required="false" default="100ms" description="Heartbeat interval. Allowed: at least 10ms"/>
     <AD id="election.timeout" name="election.timeout" type="String" required="false" default="1s" description="How long a follower waits for the leader before an election. Allowed: at least 5 heartbeats"/>

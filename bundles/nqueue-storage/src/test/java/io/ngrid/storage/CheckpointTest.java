@@ -283,7 +283,7 @@ class CheckpointTest {
         var group = storage.openGroup();
         var loaded = group.checkpoints().load();
         assertThat(loaded).isNotNull();
-group.repairs().opened(model.liveBodies());
+        group.repairs().opened(model.liveBodies());
         model.live()
                 .forEach((queue, sequences) -> sequences.forEach(sequence ->
                         assertThat(group.bodies().read(queue, sequence)).isEqualTo(GroupModel.body(queue, sequence))));

@@ -170,8 +170,11 @@ class DirectoryCheckTest {
             without.delete(path);
             if (isNeeded) {
                 assertThat(files(verify(without), Verdict.CORRUPT)).as(path).isNotEmpty();
-                if (path.contains("/queues/")) { start(without); // the node repairs it [D6]
-} else { assertThatThrownBy(() -> start(without)).as(path).isInstanceOf(CorruptionException.class); }
+                if (path.contains("/queues/")) {
+                    start(without); // the node repairs it [D6]
+                } else {
+                    assertThatThrownBy(() -> start(without)).as(path).isInstanceOf(CorruptionException.class);
+                }
             }
         }
     }

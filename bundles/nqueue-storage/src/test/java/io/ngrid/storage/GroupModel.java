@@ -378,11 +378,12 @@ final class GroupModel {
         }
     }
 
-/** Opens a disk whose checkpoint has the current state, without reading its bodies. */
- void reopen(MemoryDisk damaged) {
-  disk = damaged;
-  storage = NodeStorage.open(disk, options, random);
-  group = storage.openGroup();
-  group.repairs().opened(liveBodies());
- }
+    /** Opens a disk whose checkpoint has the current state, without reading its bodies. */
+    void reopen(MemoryDisk damaged) {
+        disk = damaged;
+        ticket = 0;
+        storage = NodeStorage.open(disk, options, random);
+        group = storage.openGroup();
+        group.repairs().opened(liveBodies());
+    }
 }

@@ -1,38 +1,40 @@
 package io.ngrid.storage;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.ngrid.api.Durability;
-import java.nio.file.Path;
-import io.ngrid.spi.storage.FileCheck;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.ngrid.storage.node.NodeStorage;
-import org.junit.jupiter.api.Test;
-import io.ngrid.spi.storage.SavedState;
 import io.ngrid.api.NodeId;
-import io.ngrid.testkit.MemoryDisk;
-import io.ngrid.spi.storage.Storage;
-import java.util.ArrayList;
-import io.ngrid.spi.StorageId;
-import io.ngrid.spi.storage.KeptCopy;
-import java.util.Random;
-import io.ngrid.testkit.Loss;
-import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.storage.StorageException;
-import java.util.UUID;
-import java.io.IOException;
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.StorageId;
+import io.ngrid.spi.storage.FileCheck;
+import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.Storage;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.storage.StorageOptions;
+import io.ngrid.storage.node.NodeStorage;
+import io.ngrid.testkit.Loss;
+import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.ngrid.spi.LogEntry;
-import io.ngrid.spi.storage.StorageFactory;
-import java.util.List;
-import io.ngrid.spi.storage.Group;
-import io.ngrid.spi.storage.StorageOptions;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A refill moves the node's files aside [D2]. */
 class KeptCopiesTest {
-    private static final StorageOptions OPTIONS = new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 16 << 10, 16 << 10);
+    private static final StorageOptions OPTIONS =
+            new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 16 << 10, 16 << 10);
     private static final ClusterId CLUSTER = new ClusterId(new UUID(7, 8));
     private static final String LOG = "group-0/log/0000000000000001.log";
 
@@ -84,7 +86,8 @@ class KeptCopiesTest {
 
             assertThat(reopened.identity().storage()).isNotEqualTo(old);
             assertThat(reopened.keptCopies()).map(KeptCopy::cluster).containsExactly(CLUSTER);
-            assertThat(disk.content(reopened.keptCopies().get(0).directory() + "/" + LOG)).isEqualTo(log);
+            assertThat(disk.content(reopened.keptCopies().get(0).directory() + "/" + LOG))
+                    .isEqualTo(log);
         }
     }
 
@@ -137,7 +140,8 @@ class KeptCopiesTest {
     void deletesOnlyKeptCopies() {
         Storage storage = filled(open());
         for (String name : List.of("", "group-0", "kept-00000000")) {
-            assertThatThrownBy(() -> storage.deleteKeptCopy(name, file -> {})).hasMessageStartingWith("nothing was deleted");
+            assertThatThrownBy(() -> storage.deleteKeptCopy(name, file -> {}))
+                    .hasMessageStartingWith("nothing was deleted");
         }
         assertThat(disk.files()).contains(LOG);
     }

@@ -75,7 +75,8 @@ class NQueueGuideTest {
             queue.append(new byte[1]);
         }
         try (NQueue target = NQueue.open(directory.resolve("salvaged"), NQueueOptions.defaults())) {
-            SalvageReport report = NQueue.salvage(directory.resolve("outbox"), element -> target.append(element.body()));
+            SalvageReport report =
+                    NQueue.salvage(directory.resolve("outbox"), element -> target.append(element.body()));
             report.lost().forEach(range -> System.err.println("lost: " + range.first() + "-" + range.last()));
             assertThat(report.isComplete()).isTrue();
             assertThat(target.size()).isEqualTo(1);

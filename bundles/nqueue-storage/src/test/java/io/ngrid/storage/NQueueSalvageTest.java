@@ -61,7 +61,8 @@ class NQueueSalvageTest {
     private void damage(long sequence) throws IOException {
         for (Path file : segments()) {
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            Files.writeString(file, text.replace(" " + sequence + ">", "!" + sequence + ">"), StandardCharsets.ISO_8859_1);
+            Files.writeString(
+                    file, text.replace(" " + sequence + ">", "!" + sequence + ">"), StandardCharsets.ISO_8859_1);
         }
     }
 
@@ -80,7 +81,8 @@ class NQueueSalvageTest {
         for (long sequence : new long[] {10, 11, 12, COUNT}) {
             damage(sequence);
         }
-        assertThat(salvage().lost()).containsExactly(new SalvageReport.Range(11, 12), new SalvageReport.Range(COUNT, COUNT));
+        assertThat(salvage().lost())
+                .containsExactly(new SalvageReport.Range(11, 12), new SalvageReport.Range(COUNT, COUNT));
     }
 
     @Test
@@ -116,14 +118,18 @@ class NQueueSalvageTest {
             }
             List<Long> all = new ArrayList<>();
             for (SalvageReport.Range range : salvage().lost()) {
-                LongStream.rangeClosed(range.first(), Math.min(range.last(), COUNT)).forEach(all::add);
+                LongStream.rangeClosed(range.first(), Math.min(range.last(), COUNT))
+                        .forEach(all::add);
             }
             assertThat(all).as("seed %d", seed).hasSizeLessThan(seed % 3 == 0 ? 10 : 120);
             all.addAll(read);
             all.sort(null);
             assertThat(all)
                     .as("seed %d", seed)
-                    .isEqualTo(LongStream.rangeClosed(11, COUNT).filter(sequence -> sequence != RELEASED).boxed().toList());
+                    .isEqualTo(LongStream.rangeClosed(11, COUNT)
+                            .filter(sequence -> sequence != RELEASED)
+                            .boxed()
+                            .toList());
             Files.write(file, original);
         }
     }

@@ -1,21 +1,22 @@
 package io.ngrid.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import io.ngrid.spi.storage.Repairs;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ngrid.testkit.Loss;
-import java.util.Random;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.ngrid.testkit.MemoryDisk;
-import io.ngrid.spi.storage.Snapshot;
-import java.util.function.LongPredicate;
-import io.ngrid.spi.storage.CheckProgress;
+
 import io.ngrid.api.Durability;
+import io.ngrid.spi.storage.CheckProgress;
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.Snapshot;
+import io.ngrid.testkit.Loss;
+import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.function.LongPredicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The storage's part of a repair [D6]. The test takes the place of the peers. */
 class SegmentRepairTest {
@@ -24,7 +25,10 @@ class SegmentRepairTest {
 
     private static GroupModel filled(boolean shared) {
         MemoryDisk disk = shared ? new MemoryDisk(1) : new MemoryDisk(1).imitateWindows();
-        GroupModel model = new GroupModel(disk, new Random(1), shared ? GroupModel.withSharedBodies(Durability.FSYNC) : GroupModel.options(Durability.FSYNC));
+        GroupModel model = new GroupModel(
+                disk,
+                new Random(1),
+                shared ? GroupModel.withSharedBodies(Durability.FSYNC) : GroupModel.options(Durability.FSYNC));
         for (int i = 0; i < 10; i++) {
             model.offer(25);
         }
@@ -63,7 +67,10 @@ class SegmentRepairTest {
     }
 
     private static void assertReadable(GroupModel model, LongPredicate expected) {
-        model.live().get(1L).stream().filter(expected::test).forEach(sequence -> assertThat(model.group.bodies().read(1, sequence)).isEqualTo(GroupModel.body(1, sequence)));
+        model.live().get(1L).stream()
+                .filter(expected::test)
+                .forEach(sequence ->
+                        assertThat(model.group.bodies().read(1, sequence)).isEqualTo(GroupModel.body(1, sequence)));
     }
 
     private static void assertIntact(GroupModel model) {
@@ -129,7 +136,9 @@ class SegmentRepairTest {
         schedule(model, true);
         model.disk.overwrite(file, 64, new byte[model.disk.content(file).length - 64]);
         model.checkpoint(false);
-        assertThat(model.group.repairs().files()).extracting(Repairs.DamagedFile::path).containsExactly(file);
+        assertThat(model.group.repairs().files())
+                .extracting(Repairs.DamagedFile::path)
+                .containsExactly(file);
         repair(model, true);
         assertIntact(model);
     }
@@ -171,10 +180,14 @@ class SegmentRepairTest {
         model.group.saveCheckProgress(new CheckProgress(2, 1, position));
         model.reopen(model.disk.crash(Loss.ALL));
         int files = 0;
-        for (position = model.group.checkProgress().position(); position != null; position = model.group.repairs().checkBefore(position)) {
+        for (position = model.group.checkProgress().position();
+                position != null;
+                position = model.group.repairs().checkBefore(position)) {
             files++;
         }
         assertThat(model.disk.files()).filteredOn(path -> path.endsWith(".seg")).hasSize(files);
-        assertThat(model.group.repairs().files()).extracting(Repairs.DamagedFile::path).containsExactly(damaged);
+        assertThat(model.group.repairs().files())
+                .extracting(Repairs.DamagedFile::path)
+                .containsExactly(damaged);
     }
 }

@@ -304,7 +304,9 @@ class SharedBodiesTest {
         model.disk.delete(link);
         assertThat(verify(model.disk)).noneMatch(file -> file.verdict() == Verdict.LEFT_OVER);
         model.reopen(model.disk);
-assertThat(model.group.repairs().files()).singleElement().satisfies(file -> assertThat(file.damage()).contains(link, "missing"));
+        assertThat(model.group.repairs().files())
+                .singleElement()
+                .satisfies(file -> assertThat(file.damage()).contains(link, "missing"));
     }
 
     private long lastLogFileBytes() {

@@ -1,33 +1,34 @@
 package io.ngrid.architecture;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.nio.charset.StandardCharsets;
-import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.ClusterEvent;
-import java.util.stream.Stream;
-import io.ngrid.api.DistributedQueue;
-import io.ngrid.spi.admin.QueueOperations;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.ngrid.testkit.Observes;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import io.ngrid.api.Codecs;
-import io.ngrid.spi.message.ManagementMessage;
-import org.junit.jupiter.api.Test;
-import io.ngrid.testkit.MemoryDisk;
-import java.io.IOException;
-import java.util.ArrayList;
-import io.ngrid.testkit.Timeouts;
-import org.junit.jupiter.api.io.TempDir;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
-import io.ngrid.spi.admin.Finding;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.List;
-import io.ngrid.testkit.Ports;
 import static io.ngrid.architecture.OperatorShell.printed;
 import static io.ngrid.architecture.WatchedNode.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.message.ManagementMessage;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Observes;
+import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Damages the files of running nodes, expects the findings, and follows their advice. */
 @Tag("slow")
@@ -84,7 +85,9 @@ class DamageConditionsTest {
         refilled.freeBytes = 1 << 20;
 
         String advice = awaitFinding(refilled, KEPT, "no room").advice();
-        eventually().during(Duration.ofSeconds(5)).until(() -> !refilled.findings(KEPT).isEmpty());
+        eventually()
+                .during(Duration.ofSeconds(5))
+                .until(() -> !refilled.findings(KEPT).isEmpty());
         run(refilled, printed(advice, "kept-files-delete"));
 
         assertThat(disk.files()).noneMatch(path -> path.startsWith("kept-"));
@@ -104,13 +107,17 @@ class DamageConditionsTest {
         String advice = awaitFinding(alone, "element-damaged", "sequences 2, 3").advice();
         alone.awaitFinding("element-damaged", "orders.dlq");
         QueueOperations queues = alone.management.queues(new Actor("alice", Actor.Channel.JMX));
-        assertThatThrownBy(() -> queues.deleteDamagedElements("orders", 2)).hasMessageContaining("has 3 damaged elements");
+        assertThatThrownBy(() -> queues.deleteDamagedElements("orders", 2))
+                .hasMessageContaining("has 3 damaged elements");
 
         run(alone, "ngrid:element-delete orders 2");
         run(alone, printed(advice, "element-delete-damaged"));
 
-        assertThat(alone.view.events()).map(ClusterEvent::result).contains(
-                "deleted 1 damaged element; all members were asked for an intact copy", "deleted 2 damaged elements; all members were asked for an intact copy");
+        assertThat(alone.view.events())
+                .map(ClusterEvent::result)
+                .contains(
+                        "deleted 1 damaged element; all members were asked for an intact copy",
+                        "deleted 2 damaged elements; all members were asked for an intact copy");
         assertThat(queue).containsExactly("intact");
         alone.awaitEndOf("element-damaged");
 
@@ -144,13 +151,16 @@ class DamageConditionsTest {
         List<WatchedNode> running = started.subList(1, 4);
         running.forEach(node -> damage(node, "order"));
         running.forEach(node -> node.view.verify());
-        String deletion = awaitFinding(refilled, "element-damaged", "sequence 1").advice();
+        String deletion =
+                awaitFinding(refilled, "element-damaged", "sequence 1").advice();
 
         eventually().ignoreExceptions().untilAsserted(() -> run(refilled, printed(advice, "node-promote")));
         awaitFinding(refilled, KEPT, "lacks no element");
         started.get(1).close();
         awaitFinding(refilled, "element-damaged", "node-2 could not be asked");
-        eventually().during(Duration.ofSeconds(4)).until(() -> !refilled.findings(KEPT).isEmpty());
+        eventually()
+                .during(Duration.ofSeconds(4))
+                .until(() -> !refilled.findings(KEPT).isEmpty());
 
         run(refilled, printed(deletion, "element-delete"));
         assertThat(refilled.view.events()).anyMatch(event -> event.result().contains("node-2 could not be asked"));
@@ -163,7 +173,9 @@ class DamageConditionsTest {
         for (String path : node.disk.files()) {
             if (path.startsWith("group-0/") && path.endsWith(".seg")) {
                 String content = new String(node.disk.content(path), StandardCharsets.ISO_8859_1);
-                Stream.of(elements).filter(content::contains).forEach(element -> node.disk.flipBit(path, content.indexOf(element), 0));
+                Stream.of(elements)
+                        .filter(content::contains)
+                        .forEach(element -> node.disk.flipBit(path, content.indexOf(element), 0));
             }
         }
     }
@@ -186,8 +198,14 @@ class DamageConditionsTest {
     }
 
     private static Finding awaitFinding(WatchedNode node, String code, String text) {
-        return eventually().until(() -> node.management.monitoring().allFindings().stream()
-                .filter(finding -> finding.code().equals(code) && finding.summary().contains(text)).findAny(), Optional::isPresent).orElseThrow();
+        return eventually()
+                .until(
+                        () -> node.management.monitoring().allFindings().stream()
+                                .filter(finding -> finding.code().equals(code)
+                                        && finding.summary().contains(text))
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private static void run(WatchedNode node, String command) throws Exception {
@@ -195,12 +213,17 @@ class DamageConditionsTest {
     }
 
     private WatchedNode start(int number, MemoryDisk disk) throws IOException {
-        WatchedNode node = new WatchedNode(Timeouts.config()
-                .nodeId("node-" + number)
-                .port(ports[number - 1])
-                .peers(IntStream.of(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new))
-                .heartbeat(Duration.ofMillis(50))
-                .dataDirectory(directory.resolve("node-" + number)).build(), disk);
+        WatchedNode node = new WatchedNode(
+                Timeouts.config()
+                        .nodeId("node-" + number)
+                        .port(ports[number - 1])
+                        .peers(IntStream.of(ports)
+                                .mapToObj(port -> "127.0.0.1:" + port)
+                                .toArray(String[]::new))
+                        .heartbeat(Duration.ofMillis(50))
+                        .dataDirectory(directory.resolve("node-" + number))
+                        .build(),
+                disk);
         started.add(node);
         return node;
     }

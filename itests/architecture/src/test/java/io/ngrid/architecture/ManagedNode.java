@@ -61,8 +61,14 @@ final class ManagedNode implements AutoCloseable {
         CLUSTER
     }
 
-    private static final Set<String> CLUSTER_ACTIONS =
-            Set.of("leader-transfer", "node-promote", "node-remove", "quorum-set", "upgrade", "force-recover", "kept-files-delete");
+    private static final Set<String> CLUSTER_ACTIONS = Set.of(
+            "leader-transfer",
+            "node-promote",
+            "node-remove",
+            "quorum-set",
+            "upgrade",
+            "force-recover",
+            "kept-files-delete");
     private static final Duration DAY = Duration.ofDays(1);
 
     /** Acquisitions raise the tokens too, but far less than this. */
@@ -251,8 +257,11 @@ final class ManagedNode implements AutoCloseable {
                 objects,
                 Map.of(
                         // This node has no damaged elements, so the effect is that their deletion is audited.
- Effect.CONTENT, view.events().stream().filter(event -> event.action().equals("element-delete-damaged")).toList(),
-Effect.LOCKS,
+                        Effect.CONTENT,
+                        view.events().stream()
+                                .filter(event -> event.action().equals("element-delete-damaged"))
+                                .toList(),
+                        Effect.LOCKS,
                         List.of(tokens, locks),
                         Effect.CONNECTIONS,
                         gateway.connections().size(),

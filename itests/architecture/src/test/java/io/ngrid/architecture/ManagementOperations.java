@@ -161,7 +161,11 @@ final class ManagementOperations {
                     "element-delete --force q READY",
                     "Queue.deleteElement READY",
                     "POST element/delete queue=q sequence=READY"),
-            row(CONTENT, "element-delete-damaged --force q", "Queue.deleteDamagedElements 0", "POST element/delete-damaged queue=q confirm=0"),
+            row(
+                    CONTENT,
+                    "element-delete-damaged --force q",
+                    "Queue.deleteDamagedElements 0",
+                    "POST element/delete-damaged queue=q confirm=0"),
             row(CONTENT, "map-put m k new", "Map.putText k new", "POST map/put map=m key=k value=new"),
             row(
                     CONTENT,

@@ -1,19 +1,20 @@
 package io.ngrid.simulation;
 
-import io.ngrid.spi.storage.FileCheck;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.function.BooleanSupplier;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
+import static io.ngrid.simulation.SimulatedCluster.SECOND;
+
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.spi.storage.FileCheck;
+import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
-import io.ngrid.spi.storage.StorageOptions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import static io.ngrid.simulation.SimulatedCluster.SECOND;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run in which {@link ElementDamage} hits all nodes under load, while one node at a time is absent. Nothing may be lost or duplicated, no
@@ -75,7 +76,9 @@ final class DamageSimulation {
         long epoch = epoch();
         keepDamaging();
         cluster.time().runFor(7 * SECOND);
-        require(!queues.get(0).reordered && epoch() == epoch, "damage alone has reordered elements or caused an election");
+        require(
+                !queues.get(0).reordered && epoch() == epoch,
+                "damage alone has reordered elements or caused an election");
         for (int round = 0; round < 2; round++) {
             loseOneNode();
         }
@@ -97,7 +100,8 @@ final class DamageSimulation {
     }
 
     private void loseOneNode() {
-        List<SimulatedNode> others = cluster.nodes().stream().filter(node -> node != caller).toList();
+        List<SimulatedNode> others =
+                cluster.nodes().stream().filter(node -> node != caller).toList();
         SimulatedNode absent = others.get(random.nextInt(others.size()));
         switch (random.nextInt(4)) {
             case 0 -> absent.pause();
@@ -115,7 +119,10 @@ final class DamageSimulation {
         long index = cluster.monitor().states.latest().appliedIndex();
         damaging = false; // at this rate, every snapshot could meet new damage
         cluster.time().runFor(SECOND);
-        await(() -> absent.state() != null && absent.state().appliedIndex() >= index, 60, () -> absent + " does not catch up");
+        await(
+                () -> absent.state() != null && absent.state().appliedIndex() >= index,
+                60,
+                () -> absent + " does not catch up");
         damaging = true;
         keepDamaging();
     }
@@ -123,7 +130,11 @@ final class DamageSimulation {
     /** A bounded queue can be full of elements that wait for their keeper. */
     private void awaitProgress(DamagedQueue queue) {
         long before = queue.consumed;
-        await(() -> queue.consumed > before || (damaging && cluster.monitor().states.latest().readyCount(queue.name) == 0), 10, () -> queue.name + " delivers nothing");
+        await(
+                () -> queue.consumed > before
+                        || (damaging && cluster.monitor().states.latest().readyCount(queue.name) == 0),
+                10,
+                () -> queue.name + " delivers nothing");
     }
 
     /** The first verification starts the repair of the damage that no reader has found. */
@@ -137,8 +148,12 @@ final class DamageSimulation {
     }
 
     private String verify(SimulatedNode node) {
-        return cluster.await(node.change(operations -> operations.verify().thenApply(report -> report.files().stream()
-                .filter(file -> file.verdict() == FileCheck.Verdict.CORRUPT).map(String::valueOf).collect(Collectors.joining(", ")))));
+        return cluster.await(node.change(operations -> operations
+                .verify()
+                .thenApply(report -> report.files().stream()
+                        .filter(file -> file.verdict() == FileCheck.Verdict.CORRUPT)
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ")))));
     }
 
     private long epoch() {

@@ -1,26 +1,26 @@
 package io.ngrid.simulation;
 
-import java.util.function.Consumer;
-import io.ngrid.node.command.DeliveryAction;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import io.ngrid.node.command.CompositeAction;
-import io.ngrid.api.FullPolicy;
-import io.ngrid.node.command.Result;
-import java.util.Set;
-import io.ngrid.node.command.Envelope;
-import java.util.Map;
-import java.util.stream.LongStream;
-import io.ngrid.node.client.GridClient;
-import io.ngrid.node.command.CatalogAction;
-import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.api.DeliverySettings;
-import io.ngrid.node.command.Query;
-import io.ngrid.node.command.Action;
-import java.util.TreeSet;
-import io.ngrid.node.command.QueueAction;
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * One producer and one consumer of a queue in a {@link DamageSimulation}. Their node never crashes and their timeout is long, so every call
@@ -29,7 +29,11 @@ import java.util.SplittableRandom;
 final class DamagedQueue {
 
     /** The order that must survive the absence of an element's only intact copy [D7]. */
-    enum Order { NONE, BY_KEY, STRICT }
+    enum Order {
+        NONE,
+        BY_KEY,
+        STRICT
+    }
 
     private static final long MILLI = 1_000_000;
     private static final long TIMEOUT_NANOS = 60 * SimulatedCluster.SECOND;
@@ -65,8 +69,10 @@ final class DamagedQueue {
         leases = random.nextBoolean();
         maxPadding = (int) Plan.pick(random, 100, 600, 3_000);
         lastValue = (order.ordinal() + 1) * 1_000_000L;
-        // A limit of one delivery shows any attempt that damage has used up, and a full queue must still take an element back.
-        QueueSettings settings = new QueueSettings(name, "bytes", List.of(), Plan.pick(random, BACKLOG + 10, Long.MAX_VALUE), FullPolicy.REJECT)
+        // A limit of one delivery shows any attempt that damage has used up, and a full queue must still take an
+        // element back.
+        QueueSettings settings = new QueueSettings(
+                        name, "bytes", List.of(), Plan.pick(random, BACKLOG + 10, Long.MAX_VALUE), FullPolicy.REJECT)
                 .with(DeliverySettings.UNSET.withStrict(order == Order.STRICT).withMaxDeliveries(1));
         cluster.await(client.write(new CatalogAction.CreateQueue(settings), TIMEOUT_NANOS));
         produce();
@@ -81,7 +87,9 @@ final class DamagedQueue {
         if (!producing) {
             return;
         }
-        List<Long> values = LongStream.range(0, 1 + random.nextInt(10)).mapToObj(any -> ++lastValue).toList();
+        List<Long> values = LongStream.range(0, 1 + random.nextInt(10))
+                .mapToObj(any -> ++lastValue)
+                .toList();
         outstanding.addAll(values);
         call(new CompositeAction.OfferEach(values.stream().map(this::offer).toList()), done -> {
             if (((Result.OfferedEach) done.result()).offers().isEmpty()) {
@@ -92,7 +100,10 @@ final class DamagedQueue {
     }
 
     private QueueAction.OfferWith offer(long value) {
-        byte[] body = Envelope.wrap(Values.encode(value, random.nextInt(maxPadding)), order == Order.BY_KEY ? "key-" + value % KEYS : null, Map.of());
+        byte[] body = Envelope.wrap(
+                Values.encode(value, random.nextInt(maxPadding)),
+                order == Order.BY_KEY ? "key-" + value % KEYS : null,
+                Map.of());
         return new QueueAction.OfferWith(name, body, null, 0);
     }
 
@@ -107,14 +118,22 @@ final class DamagedQueue {
             });
         } else {
             int max = (int) Plan.pick(random, 1, 5, 30);
-            call(leases ? new DeliveryAction.Receive(name, max, 10 * TIMEOUT_NANOS) : new QueueAction.Poll(name, max), done -> {
-                done.bodies().forEach(body -> arrived(value(body)));
-                if (done.result() instanceof Result.Received received) {
-                    received.sequences().forEach(sequence -> call(new DeliveryAction.Ack(new DeliveryRef(name, received.queue(), sequence, received.receipt())),
-                            acked -> require(!acked.result().isNoOp(), "has ended the lease of " + sequence)));
-                }
-                next.run();
-            });
+            call(
+                    leases
+                            ? new DeliveryAction.Receive(name, max, 10 * TIMEOUT_NANOS)
+                            : new QueueAction.Poll(name, max),
+                    done -> {
+                        done.bodies().forEach(body -> arrived(value(body)));
+                        if (done.result() instanceof Result.Received received) {
+                            received.sequences()
+                                    .forEach(sequence -> call(
+                                            new DeliveryAction.Ack(new DeliveryRef(
+                                                    name, received.queue(), sequence, received.receipt())),
+                                            acked -> require(
+                                                    !acked.result().isNoOp(), "has ended the lease of " + sequence)));
+                        }
+                        next.run();
+                    });
         }
     }
 
@@ -127,7 +146,9 @@ final class DamagedQueue {
         consumed++;
         for (long older : outstanding.headSet(value)) {
             reordered |= order == Order.NONE;
-            require(order == Order.NONE || (order == Order.BY_KEY && older % KEYS != value % KEYS), "delivers " + value + " before " + older);
+            require(
+                    order == Order.NONE || (order == Order.BY_KEY && older % KEYS != value % KEYS),
+                    "delivers " + value + " before " + older);
         }
     }
 
@@ -136,7 +157,8 @@ final class DamagedQueue {
     }
 
     private <T> void await(CompletableFuture<T> call, Consumer<T> then) {
-        var unused = call.thenAccept(then).whenComplete((done, error) -> require(error == null, "fails a call: " + error));
+        var unused =
+                call.thenAccept(then).whenComplete((done, error) -> require(error == null, "fails a call: " + error));
     }
 
     private void require(boolean condition, String message) {

@@ -1,21 +1,21 @@
 package io.ngrid.simulation;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import io.ngrid.spi.view.NodeStatus;
-import java.util.ArrayList;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.spi.storage.DiskFile;
-import java.util.Map;
-import java.util.HashMap;
-import java.io.IOException;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.storage.file.SegmentHeader;
-import io.ngrid.testkit.MemoryDisk;
-import java.io.UncheckedIOException;
-import java.util.SplittableRandom;
 import io.ngrid.storage.segment.IntactRecords;
-import java.util.regex.Pattern;
+import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Damages the files of queues on all nodes, but never all copies of an element. Each element has a keeper, whose copy stays intact, and is
@@ -45,7 +45,10 @@ final class ElementDamage {
             NodeStatus status = each.status();
             checkpoints.merge(each, status == null ? 0 : status.applied().checkpointIndex(), Math::max);
         }
-        List<Matcher> files = node.disk().files().stream().map(SEGMENT::matcher).filter(Matcher::matches).toList();
+        List<Matcher> files = node.disk().files().stream()
+                .map(SEGMENT::matcher)
+                .filter(Matcher::matches)
+                .toList();
         if (files.isEmpty()) {
             return;
         }
@@ -53,7 +56,12 @@ final class ElementDamage {
         long queue = Long.parseLong(file.group(1));
         try {
             List<Long> values = new ArrayList<>();
-            IntactRecords.scan(node.disk(), file.group(), queue, Long.parseLong(file.group(2)), Long.MAX_VALUE,
+            IntactRecords.scan(
+                    node.disk(),
+                    file.group(),
+                    queue,
+                    Long.parseLong(file.group(2)),
+                    Long.MAX_VALUE,
                     (sequence, time, body) -> values.add(Values.decode(Envelope.payload(body))));
             if (values.isEmpty()) {
                 return;
@@ -83,7 +91,10 @@ final class ElementDamage {
                 continue;
             }
             MemoryDisk disk = node.disk();
-            List<String> holders = disk.files().stream().filter(path -> path.contains("/queues/") || path.endsWith(".log")).filter(path -> text(disk.content(path)).contains(marker)).toList();
+            List<String> holders = disk.files().stream()
+                    .filter(path -> path.contains("/queues/") || path.endsWith(".log"))
+                    .filter(path -> text(disk.content(path)).contains(marker))
+                    .toList();
             boolean inLog = holders.stream().anyMatch(path -> path.contains("/log/"));
             for (String path : holders) {
                 int offset = text(disk.content(path)).indexOf(marker); // another link may have been damaged just now

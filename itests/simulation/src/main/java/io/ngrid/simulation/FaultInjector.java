@@ -306,7 +306,10 @@ final class FaultInjector {
         }
         List<ProvenLog.Range> ranges = new ArrayList<>(node.proven().ranges());
         for (String path : node.disk().files()) {
-            if (!path.startsWith("kept-") && !path.contains("/log/") && !path.endsWith("lock") && !path.endsWith(".tmp")) {
+            if (!path.startsWith("kept-")
+                    && !path.contains("/log/")
+                    && !path.endsWith("lock")
+                    && !path.endsWith(".tmp")) {
                 ranges.add(new ProvenLog.Range(path, node.disk().content(path).length));
             }
         }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -220,6 +219,7 @@ final class LoadSimulation {
 
     private Simulation.Outcome outcome(@Nullable Violation violation) {
         long answered = sum(caller -> caller.completed + caller.notExecuted);
-        return Simulation.Outcome.of(plan.seed(), cluster, 1, answered + sum(caller -> caller.unknown), answered, violation);
+        return Simulation.Outcome.of(
+                plan.seed(), cluster, 1, answered + sum(caller -> caller.unknown), answered, violation);
     }
 }

@@ -91,7 +91,10 @@ final class MessagingMonitor {
         Result expected = model.execute(action, result);
         boolean matches = expected instanceof Result.Failed rejection
                 ? result instanceof Result.Failed failed && failed.reason() == rejection.reason()
-                : expected.equals(result instanceof Result.Polled polled ? new Result.Polled(polled.queue(), polled.sequences()) : result);
+                : expected.equals(
+                        result instanceof Result.Polled polled
+                                ? new Result.Polled(polled.queue(), polled.sequences())
+                                : result);
         monitor.require(
                 matches,
                 ruleOf(action),

@@ -1,9 +1,5 @@
 package io.ngrid.simulation;
 
-import io.ngrid.spi.storage.KeptCopy;
-import io.ngrid.spi.storage.Repairs;
-import io.ngrid.spi.storage.CheckProgress;
-import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -16,12 +12,16 @@ import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.storage.CheckProgress;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.storage.Seed;
@@ -210,21 +210,31 @@ final class MonitoredStorage implements Storage {
         }
 
         @Override
- public Repairs repairs() { return group.repairs(); }
+        public Repairs repairs() {
+            return group.repairs();
+        }
 
- @Override
- public CheckProgress checkProgress() { return group.checkProgress(); }
+        @Override
+        public CheckProgress checkProgress() {
+            return group.checkProgress();
+        }
 
- @Override
- public void saveCheckProgress(CheckProgress progress) { group.saveCheckProgress(progress); }
+        @Override
+        public void saveCheckProgress(CheckProgress progress) {
+            group.saveCheckProgress(progress);
+        }
 
- @Override
- public void verifyMetadata(Consumer<String> reading) { group.verifyMetadata(reading); }
+        @Override
+        public void verifyMetadata(Consumer<String> reading) {
+            group.verifyMetadata(reading);
+        }
 
- @Override
- public @Nullable FileCheck metadataDamage() { return group.metadataDamage(); }
+        @Override
+        public @Nullable FileCheck metadataDamage() {
+            return group.metadataDamage();
+        }
 
- @Override
+        @Override
         public Space space() {
             return group.space();
         }

@@ -47,7 +47,8 @@ final class ProvenLog {
     }
 
     void renamed(String from, String to) {
-        extents.keySet().removeIf(path -> path.startsWith(from + "/")); // the node never reads a log that it has moved aside
+        extents.keySet()
+                .removeIf(path -> path.startsWith(from + "/")); // the node never reads a log that it has moved aside
         Extent extent = extents.remove(from);
         if (extent != null) {
             extents.put(to, extent);

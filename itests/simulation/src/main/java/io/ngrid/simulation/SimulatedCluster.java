@@ -48,8 +48,8 @@ final class SimulatedCluster {
     /** Whether power cuts may lose acknowledged writes. */
     boolean mayLoseWrites;
 
-/** Whether the files of queues are damaged on purpose. */
-boolean hasDamagedElements;
+    /** Whether the files of queues are damaged on purpose. */
+    boolean hasDamagedElements;
 
     /** The size limits of the nodes that start from now on. */
     SizeLimits limits = SizeLimits.DEFAULT;

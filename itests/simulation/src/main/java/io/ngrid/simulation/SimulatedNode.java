@@ -1,6 +1,5 @@
 package io.ngrid.simulation;
 
-import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -16,6 +15,7 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.StorageOptions;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
@@ -282,10 +282,12 @@ final class SimulatedNode {
         }
         NodeEngine running = engine;
         // A repair would otherwise hide a missing fsync.
-if (!diskFault && !cluster.hasDamagedElements && (integrity().repairedFiles() > 0 || !integrity().isIntact())) {
- cluster.monitor().fail("[D2]", id() + " finds damage without a disk fault: " + integrity());
-}
-NodeStatus status = running == null ? null : running.status();
+        if (!diskFault
+                && !cluster.hasDamagedElements
+                && (integrity().repairedFiles() > 0 || !integrity().isIntact())) {
+            cluster.monitor().fail("[D2]", id() + " finds damage without a disk fault: " + integrity());
+        }
+        NodeStatus status = running == null ? null : running.status();
         if (status != null && status != checkedStatus) {
             checkedStatus = status;
             storage = status.storageId();
@@ -515,9 +517,11 @@ NodeStatus status = running == null ? null : running.status();
         return Objects.requireNonNull(engine).watch();
     }
 
-    Integrity integrity() { return engine == null ? Integrity.NONE : engine.integrity(); }
+    Integrity integrity() {
+        return engine == null ? Integrity.NONE : engine.integrity();
+    }
 
-MemoryDisk disk() {
+    MemoryDisk disk() {
         return disk;
     }
 

@@ -74,11 +74,29 @@ public final class Simulation {
             @Nullable String message,
             List<String> last) {
 
-/** The outcome of a run that collects no statistics on elections or cases. */
-static Outcome of(long seed, SimulatedCluster cluster, int faults, long operations, long answered, @Nullable Violation violation) {
- return new Outcome(seed, cluster.time().now(), faults, operations, answered, ElectionStats.Sample.NONE, Set.of(), Set.of(), cluster.trace().digest(), violation == null ? null : violation.rule(), violation == null ? null : violation.getMessage(), violation == null ? List.of() : cluster.trace().last());
-}
-}
+        /** The outcome of a run that collects no statistics on elections or cases. */
+        static Outcome of(
+                long seed,
+                SimulatedCluster cluster,
+                int faults,
+                long operations,
+                long answered,
+                @Nullable Violation violation) {
+            return new Outcome(
+                    seed,
+                    cluster.time().now(),
+                    faults,
+                    operations,
+                    answered,
+                    ElectionStats.Sample.NONE,
+                    Set.of(),
+                    Set.of(),
+                    cluster.trace().digest(),
+                    violation == null ? null : violation.rule(),
+                    violation == null ? null : violation.getMessage(),
+                    violation == null ? List.of() : cluster.trace().last());
+        }
+    }
 
     private static final Duration UPGRADE_SETTLE = Duration.ofMillis(700);
     private static final long LAG_BYTES = 64 << 10;
@@ -182,8 +200,10 @@ static Outcome of(long seed, SimulatedCluster cluster, int faults, long operatio
      * @return the result
      */
     public static Outcome run(long seed, Options options, @Nullable Consumer<String> listener) {
-        if (DamageSimulation.isDamageSeed(seed)) { return DamageSimulation.run(seed, options.components(), listener); }
-if (LoadPlan.isLoadSeed(seed)) {
+        if (DamageSimulation.isDamageSeed(seed)) {
+            return DamageSimulation.run(seed, options.components(), listener);
+        }
+        if (LoadPlan.isLoadSeed(seed)) {
             return LoadSimulation.run(LoadPlan.of(seed), options.components(), listener);
         }
         Plan plan = Plan.of(seed, options);

@@ -93,6 +93,12 @@ class SimulationTest {
         assertThat(Simulate.run("--seeds", "900009-900012")).isTrue();
     }
 
+    @Test
+    @Tag("slow")
+    void seedsWithDamagedElementsPass() throws InterruptedException {
+        assertThat(Simulate.run("--seeds", "1000001-1000006")).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--seeds 5-4", "--seeds 1-0", "--seed 1 --minutes 0"})
     void rejectsEmptySeedRange(String arguments) {

@@ -138,7 +138,9 @@ class SmallDiskTest {
         small.start();
         three.time().runUntil(() -> small.status() != null && note(small).contains("needs "), 60 * SECOND);
         assertThat(note(small)).contains(" MiB free", small.disk().root());
-        assertThat(three.await(small.change(operations -> operations.lacksSpace().thenApply(String::valueOf)))).isEqualTo("true");
+        assertThat(three.await(
+                        small.change(operations -> operations.lacksSpace().thenApply(String::valueOf))))
+                .isEqualTo("true");
 
         small.disk().capacity(Long.MAX_VALUE);
         three.time()

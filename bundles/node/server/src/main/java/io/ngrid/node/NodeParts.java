@@ -94,8 +94,8 @@ final class NodeParts {
                 config.nodeId(),
                 new ScheduleStore(client, timeoutNanos),
                 new MedianClock(config.nodeId(), dependencies.wallClock(), System::nanoTime));
-        this.management =
-                new ManagementAgent(config, engine, client, locks::overdueSingletons, listenerThreads, scheduler, savesEvents);
+        this.management = new ManagementAgent(
+                config, engine, client, locks::overdueSingletons, listenerThreads, scheduler, savesEvents);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }

@@ -1,10 +1,5 @@
 package io.ngrid.node;
 
-import java.util.stream.LongStream;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import io.ngrid.spi.view.ElementStore;
-import io.ngrid.node.state.ElementStamps;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
@@ -23,6 +18,7 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
 import io.ngrid.node.schedule.Scheduler;
+import io.ngrid.node.state.ElementStamps;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
@@ -32,6 +28,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.LatencyHistogram;
@@ -43,6 +40,7 @@ import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +54,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
@@ -162,7 +162,8 @@ final class RunningNode extends NodeHandle
 
     @Override
     public String deleteKeptFiles(String directory) {
-        return LeaderCalls.await(parts.engine.operations().deleteKeptCopies(List.of(directory)), "while deleting the kept files");
+        return LeaderCalls.await(
+                parts.engine.operations().deleteKeptCopies(List.of(directory)), "while deleting the kept files");
     }
 
     @Override
@@ -179,7 +180,8 @@ final class RunningNode extends NodeHandle
     }
 
     private static Stream<ElementStore.Stamped> damaged(QueueState queue) {
-        return LongStream.iterate(queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1))
+        return LongStream.iterate(
+                        queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1))
                 .mapToObj(sequence -> new ElementStore.Stamped(sequence, ElementStamps.of(queue.record(sequence))));
     }
 

@@ -1,46 +1,46 @@
 package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.ngrid.node.rpc.SizeLimits;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import org.junit.jupiter.params.provider.MethodSource;
-import io.ngrid.spi.view.NodeView;
-import java.nio.file.Path;
-import java.util.concurrent.ConcurrentHashMap;
-import io.ngrid.api.NGridNode;
-import io.ngrid.api.DistributedQueue;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.ngrid.storage.NqueueStorageFactory;
-import java.util.SplittableRandom;
-import io.ngrid.spi.view.Integrity;
-import io.ngrid.node.loop.NodeDependencies;
-import java.util.ArrayList;
-import io.ngrid.api.NGridConfig;
-import io.ngrid.api.Codecs;
-import java.util.HashMap;
-import io.ngrid.api.NodeState;
-import java.time.InstantSource;
-import io.ngrid.spi.storage.StorageFactory;
-import org.junit.jupiter.api.Tag;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import java.util.stream.LongStream;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
-import io.ngrid.spi.FeatureLevel;
-import org.junit.jupiter.api.io.TempDir;
-import io.ngrid.testkit.TestCluster;
-import java.util.stream.Stream;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeState;
 import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.node.loop.NodeDependencies;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.Integrity;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.transport.NettyTransportFactory;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Damage to the real files of running nodes, as {@code operate/damage.md} describes it. */
 @Tag("slow")
@@ -48,7 +48,13 @@ class DamagedFilesTest {
 
     private static final int COUNT = 600;
 
-    private enum Damage { BIT, ZEROS, READ_ERROR, TRUNCATION, DELETION }
+    private enum Damage {
+        BIT,
+        ZEROS,
+        READ_ERROR,
+        TRUNCATION,
+        DELETION
+    }
 
     @TempDir
     private Path directory;
@@ -66,9 +72,19 @@ class DamagedFilesTest {
     private NGridNode startNode(NGridConfig config) {
         StorageFactory storage = new NqueueStorageFactory();
         FailingDisk disk = disks.computeIfAbsent(config.nodeId().value(), id -> new FailingDisk());
-        RunningNode node = new RunningNode(config, new NodeDependencies(new NettyTransportFactory(), new CoreElectionFactory(), new CoreReplicationFactory(),
-                storage, () -> disk.wrap(storage.disk(config.dataDirectory())), new SkippingLanes(config.nodeId()), new Random(),
-                levels.getOrDefault(config.nodeId().value(), FeatureLevel.LATEST), InstantSource.system(), SizeLimits.DEFAULT));
+        RunningNode node = new RunningNode(
+                config,
+                new NodeDependencies(
+                        new NettyTransportFactory(),
+                        new CoreElectionFactory(),
+                        new CoreReplicationFactory(),
+                        storage,
+                        () -> disk.wrap(storage.disk(config.dataDirectory())),
+                        new SkippingLanes(config.nodeId()),
+                        new Random(),
+                        levels.getOrDefault(config.nodeId().value(), FeatureLevel.LATEST),
+                        InstantSource.system(),
+                        SizeLimits.DEFAULT));
         node.start();
         return node;
     }
@@ -82,7 +98,9 @@ class DamagedFilesTest {
     }
 
     private static List<String> elements(int first, int last) {
-        return IntStream.rangeClosed(first, last).mapToObj(i -> "<order " + i + ">" + "x".repeat(100)).toList();
+        return IntStream.rangeClosed(first, last)
+                .mapToObj(i -> "<order " + i + ">" + "x".repeat(100))
+                .toList();
     }
 
     private DistributedQueue<String> queue(int node) {
@@ -108,8 +126,11 @@ class DamagedFilesTest {
     }
 
     private Path file(int node, String suffix) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("node-" + node + "/group-0/" + (suffix.equals(".log") ? "log" : "gen-1/queues")))) {
-            return files.filter(path -> path.toString().endsWith("0001" + suffix)).findFirst().orElseThrow();
+        try (Stream<Path> files = Files.walk(
+                directory.resolve("node-" + node + "/group-0/" + (suffix.equals(".log") ? "log" : "gen-1/queues")))) {
+            return files.filter(path -> path.toString().endsWith("0001" + suffix))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -125,7 +146,15 @@ class DamagedFilesTest {
             switch (damage) {
                 case BIT -> file.write(content.charAt(offset) ^ 1);
                 case ZEROS -> file.write(new byte[4096]);
-                case READ_ERROR -> disks.get("node-" + node).failReads(directory.resolve("node-" + node).relativize(path).toString().replace('\\', '/'), offset);
+                case READ_ERROR ->
+                    disks.get("node-" + node)
+                            .failReads(
+                                    directory
+                                            .resolve("node-" + node)
+                                            .relativize(path)
+                                            .toString()
+                                            .replace('\\', '/'),
+                                    offset);
                 case TRUNCATION -> file.setLength(offset);
                 case DELETION -> {}
             }
@@ -137,7 +166,8 @@ class DamagedFilesTest {
     }
 
     private void awaitRepaired(int node) {
-        await().until(() -> view(node).verify().corrupt() == 0 && integrity(node).isIntact());
+        await().until(() ->
+                view(node).verify().corrupt() == 0 && integrity(node).isIntact());
     }
 
     static LongStream seeds() {
@@ -150,12 +180,19 @@ class DamagedFilesTest {
     void differentDamageOnEachNodeAndACrashLoseNothing(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         start(3);
-        List<String> storages = IntStream.rangeClosed(1, 3).mapToObj(node -> view(node).status().storageId()).toList();
+        List<String> storages = IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> view(node).status().storageId())
+                .toList();
         int crashing = 1 + random.nextInt(3);
         FailingDisk disk = disks.get("node-" + crashing);
         disk.crashDuringRepair(1 + random.nextInt(12));
         for (int node = 1; node <= 3; node++) {
-            damage(node, file(node, ".seg"), 150 * node + random.nextInt(50), random.nextInt(168), Damage.values()[Math.floorMod(seed + node, 4)]);
+            damage(
+                    node,
+                    file(node, ".seg"),
+                    150 * node + random.nextInt(50),
+                    random.nextInt(168),
+                    Damage.values()[Math.floorMod(seed + node, 4)]);
         }
         assertThat(view(crashing).verify().corrupt()).isOne();
         await().until(disk::hasCrashed);
@@ -167,7 +204,9 @@ class DamagedFilesTest {
         IntStream.rangeClosed(1, 3).forEach(this::awaitRepaired);
         await().until(() -> queue(1).size() == COUNT);
         assertThat(drain(1)).isEqualTo(elements(1, COUNT));
-        assertThat(IntStream.rangeClosed(1, 3).mapToObj(node -> view(node).status().storageId())).isEqualTo(storages);
+        assertThat(IntStream.rangeClosed(1, 3)
+                        .mapToObj(node -> view(node).status().storageId()))
+                .isEqualTo(storages);
     }
 
     @Test
@@ -255,7 +294,8 @@ class DamagedFilesTest {
         await().until(() -> integrity(1).unrepairable().contains(".log"));
         assertThat(queue(1).poll()).startsWith("<order 1>");
         cluster.start(2);
-        await().until(() -> !view(1).status().storageId().equals(storage) && cluster.node(1).canServe());
+        await().until(() ->
+                !view(1).status().storageId().equals(storage) && cluster.node(1).canServe());
         assertThat(queue(1).poll()).startsWith("<order 2>");
     }
 }

@@ -286,7 +286,8 @@ class ExportImportTest {
 
             List<Path> segments;
             try (Stream<Path> files = Files.walk(backup)) {
-                segments = files.filter(file -> file.toString().endsWith(".seg")).toList();
+                segments =
+                        files.filter(file -> file.toString().endsWith(".seg")).toList();
             }
             for (Path segment : segments) {
                 Files.write(segment, new byte[] {1});

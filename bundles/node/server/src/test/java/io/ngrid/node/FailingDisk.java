@@ -1,18 +1,19 @@
 package io.ngrid.node;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.io.IOException;
-import java.util.Set;
 import io.ngrid.spi.storage.Disk;
-import java.nio.ByteBuffer;
 import io.ngrid.spi.storage.DiskFile;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Wraps a real disk with a block that cannot be read, and with a crash after which no operation takes effect. */
 final class FailingDisk {
 
-    private static final Set<String> CHANGES = Set.of("write", "force", "rename", "delete", "truncate", "openDirectory");
+    private static final Set<String> CHANGES =
+            Set.of("write", "force", "rename", "delete", "truncate", "openDirectory");
 
     private volatile String badFile = "";
     private volatile long badOffset;
@@ -43,25 +44,28 @@ final class FailingDisk {
     }
 
     private <T> T wrap(Class<T> type, Object target, String path) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            if (path.contains("/queues/") && path.endsWith(".new")) {
-                repairing = true;
-            }
-            if (repairing && CHANGES.contains(method.getName()) && changesUntilCrash.decrementAndGet() <= 0) {
-                throw new IOException("the process has crashed");
-            }
-            if (method.getName().equals("read") && path.equals(badFile)) {
-                long distance = badOffset - (long) arguments[1];
-                if (distance >= 0 && distance < ((ByteBuffer) arguments[0]).remaining()) {
-                    throw new IOException("Input/output error");
-                }
-            }
-            try {
-                Object result = method.invoke(target, arguments);
-                return result instanceof DiskFile file ? wrap(DiskFile.class, file, (String) arguments[0]) : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (path.contains("/queues/") && path.endsWith(".new")) {
+                        repairing = true;
+                    }
+                    if (repairing && CHANGES.contains(method.getName()) && changesUntilCrash.decrementAndGet() <= 0) {
+                        throw new IOException("the process has crashed");
+                    }
+                    if (method.getName().equals("read") && path.equals(badFile)) {
+                        long distance = badOffset - (long) arguments[1];
+                        if (distance >= 0 && distance < ((ByteBuffer) arguments[0]).remaining()) {
+                            throw new IOException("Input/output error");
+                        }
+                    }
+                    try {
+                        Object result = method.invoke(target, arguments);
+                        return result instanceof DiskFile file
+                                ? wrap(DiskFile.class, file, (String) arguments[0])
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
     }
 }

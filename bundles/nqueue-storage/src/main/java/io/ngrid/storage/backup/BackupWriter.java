@@ -1,6 +1,5 @@
 package io.ngrid.storage.backup;
 
-import java.util.Map;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Backup;
@@ -25,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -120,12 +120,11 @@ public final class BackupWriter {
         }
         forceDirectories(disk, "");
         CheckpointFile written;
-Map<Long, List<Long>> gaps;
+        Map<Long, List<Long>> gaps;
         try {
             written = CheckpointFile.open(disk, snapshot.parts().get(0).name());
-gaps = PinnedSnapshot.verify(disk, written,
-                    "queues",
-                    file -> request.progress().copied(copied, snapshot.length()));
+            gaps = PinnedSnapshot.verify(
+                    disk, written, "queues", file -> request.progress().copied(copied, snapshot.length()));
         } catch (CorruptionException e) {
             throw new CorruptionException(
                     e.file(), e.offset(), e.detail() + ", or the node's own file is damaged: see ngrid:log-verify");

@@ -1,11 +1,11 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.Checkpoints.LiveBodies;
+import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.StorageException;
@@ -89,7 +89,7 @@ public final class BodyStore implements Bodies {
     private final long seed;
     private final long segmentBytes;
     private final PinnedFiles pins;
-private final SegmentRepairs repairs;
+    private final SegmentRepairs repairs;
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
@@ -121,9 +121,12 @@ private final SegmentRepairs repairs;
         this.directory = directory;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
- this.repairs = new SegmentRepairs(disk, directory, this); }
+        this.repairs = new SegmentRepairs(disk, directory, this);
+    }
 
- public SegmentRepairs repairs() { return repairs; }
+    public SegmentRepairs repairs() {
+        return repairs;
+    }
 
     /** Lets checkpoints leave large bodies in the log. */
     public synchronized void shareWith(LogSharing log) {
@@ -175,23 +178,28 @@ private final SegmentRepairs repairs;
     }
 
     synchronized void locateUnopened(LiveBodies live) {
- for (Queue queue : queues.values()) {
-  queue.store.locateUnopened(live);
-  queue.lastPut = Math.max(queue.lastPut, queue.store.lastSequence());
- }
- }
+        for (Queue queue : queues.values()) {
+            queue.store.locateUnopened(live);
+            queue.lastPut = Math.max(queue.lastPut, queue.store.lastSequence());
+        }
+    }
 
- @Nullable QueueStore existingStore(long number) {
-  Queue queue = queues.get(number);
-  return queue == null ? null : queue.store;
- }
+    @Nullable
+    QueueStore existingStore(long number) {
+        Queue queue = queues.get(number);
+        return queue == null ? null : queue.store;
+    }
 
- /** The highest key below the given one, or -1. */
- long queueBefore(long number) {
-  return queues.keySet().stream().mapToLong(Long::longValue).filter(key -> key < number).max().orElse(-1);
- }
+    /** The highest key below the given one, or -1. */
+    long queueBefore(long number) {
+        return queues.keySet().stream()
+                .mapToLong(Long::longValue)
+                .filter(key -> key < number)
+                .max()
+                .orElse(-1);
+    }
 
- Map<Long, QueueStore> stores() {
+    Map<Long, QueueStore> stores() {
         Map<Long, QueueStore> stores = new TreeMap<>();
         queues.forEach((number, queue) -> stores.put(number, queue.store));
         return stores;
@@ -308,8 +316,8 @@ private final SegmentRepairs repairs;
     Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live, QueueAppends.BetweenRounds deadline)
             throws IOException {
         checkActive(frozen);
-repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
-QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
+        repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
+        QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
         LogSharing.plan(sharing, unwritten(frozen.bounds()), segments())
                 .forEach((number, runs) -> appends.add(queue(number).store, runs, 0));
         memoryBytesAtSpill = memoryBytesAtFreeze;
@@ -327,13 +335,13 @@ QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
     }
 
     /** Like {@link #write} for a state that has not changed since the last checkpoint. It lists the same number of segments. */
- Map<Long, List<ListedSegment>> writeRepairs(FrozenBounds frozen, LiveBodies live) {
-  checkActive(frozen);
-  repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
-  return list(frozen);
- }
+    Map<Long, List<ListedSegment>> writeRepairs(FrozenBounds frozen, LiveBodies live) {
+        checkActive(frozen);
+        repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
+        return list(frozen);
+    }
 
- private synchronized void checkActive(FrozenBounds frozen) {
+    private synchronized void checkActive(FrozenBounds frozen) {
         if (activeFreeze != frozen) {
             throw new IllegalStateException("the freeze at index " + frozen.index() + " is not the latest");
         }
@@ -418,9 +426,11 @@ QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
         }
 
         @Override
- public void damaged(CorruptionException damage) { repairs.report(damage.file(), String.valueOf(damage.getMessage())); }
+        public void damaged(CorruptionException damage) {
+            repairs.report(damage.file(), String.valueOf(damage.getMessage()));
+        }
 
- /** Each checkpoint may still read twice as much as it wrote, so that compaction keeps up with the traffic. */
+        /** Each checkpoint may still read twice as much as it wrote, so that compaction keeps up with the traffic. */
         @Override
         public boolean shouldPostpone(long workBytes) {
             boolean postponed = hasGrownSince(memoryBytesAtSpill) && workBytes > 2 * memoryBytesAtFreeze;
@@ -459,7 +469,7 @@ QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
         releaseAllDeferred(frozen);
         published = listed;
         deleteObsoleteSegments();
-repairs.onPublished(listed);
+        repairs.onPublished(listed);
     }
 
     /**
@@ -512,12 +522,13 @@ repairs.onPublished(listed);
                 cleanup.queue.store.delete(segment);
             }
             // Newest first, because a copy with gaps keeps its damaged originals [D6].
- for (int i = cleanup.replaced.size() - 1; i >= 0; i--) {
-  QueueSegment segment = cleanup.replaced.get(i);
-  if (segment.damage() == null || !cleanup.queue.store.neededOriginals().contains(segment.path())) {
-   cleanup.queue.store.compactor().drop(segment);
-  }
- }
+            for (int i = cleanup.replaced.size() - 1; i >= 0; i--) {
+                QueueSegment segment = cleanup.replaced.get(i);
+                if (segment.damage() == null
+                        || !cleanup.queue.store.neededOriginals().contains(segment.path())) {
+                    cleanup.queue.store.compactor().drop(segment);
+                }
+            }
             cleanup.queue.store.deleteUnlistedFiles();
             if (removeIfEmpty(cleanup.number, cleanup.queue)) {
                 disk.delete(Segments.path(directory, String.valueOf(cleanup.number)));
@@ -590,7 +601,7 @@ repairs.onPublished(listed);
     private long releaseStored(long number, Queue queue, long first, long last) {
         long released = queue.store.release(first, last);
         if (released > 0) {
-repairs.release(number, first, last);
+            repairs.release(number, first, last);
             long fileBytes = diskUse.byQueue().getOrDefault(number, 0L);
             reclaimableBytes.addAndGet(queue.released.add(queue.store, first, last, fileBytes));
         }

@@ -54,26 +54,40 @@ public final class CheckpointFile {
             String path,
             FrozenBounds at,
             Map<Long, List<QueueStore.ListedSegment>> queues,
-            StateWriter state) throws IOException {
- return write(disk, path, at, queues, 0, state);
- }
+            StateWriter state)
+            throws IOException {
+        return write(disk, path, at, queues, 0, state);
+    }
 
- /**
+    /**
      * Copies this checkpoint with a new list of as many segments. The copy is longer, because the receiver of a snapshot identifies it by its
      * index and length.
      */
- long writeRelisted(String target, FrozenBounds at, Map<Long, List<QueueStore.ListedSegment>> queues) throws IOException {
-  int padding;
-  try (DataInputStream in = input()) { padding = in.readInt() - queues.size() + 1; }
-  try (DataInputStream in = state()) {
-   return write(disk, target, at, queues, padding, out -> {
-     byte[] buffer = new byte[64 << 10];
-     for (int length = in.read(buffer); length > 0; length = in.read(buffer)) { out.write(buffer, 0, length); }
-   });
-  }
- }
+    long writeRelisted(String target, FrozenBounds at, Map<Long, List<QueueStore.ListedSegment>> queues)
+            throws IOException {
+        int padding;
+        try (DataInputStream in = input()) {
+            padding = in.readInt() - queues.size() + 1;
+        }
+        try (DataInputStream in = state()) {
+            return write(disk, target, at, queues, padding, out -> {
+                byte[] buffer = new byte[64 << 10];
+                for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                    out.write(buffer, 0, length);
+                }
+            });
+        }
+    }
 
- private static long write(Disk disk, String path, FrozenBounds at, Map<Long, List<QueueStore.ListedSegment>> queues, int padding, StateWriter state) throws IOException { disk.delete(path);
+    private static long write(
+            Disk disk,
+            String path,
+            FrozenBounds at,
+            Map<Long, List<QueueStore.ListedSegment>> queues,
+            int padding,
+            StateWriter state)
+            throws IOException {
+        disk.delete(path);
         try (DiskFile file = disk.open(path, true)) {
             ByteBuffer header = ByteBuffer.allocate(HEADER);
             header.putLong(MAGIC).putLong(at.index()).putLong(at.epoch()).putLong(at.time());
@@ -132,13 +146,13 @@ public final class CheckpointFile {
     }
 
     /** The same checkpoint after its file was renamed. */
- CheckpointFile at(String renamed) {
-  CheckpointFile file = new CheckpointFile(disk, renamed, index, epoch, time, end);
-  file.blocks = blocks;
-  return file;
- }
+    CheckpointFile at(String renamed) {
+        CheckpointFile file = new CheckpointFile(disk, renamed, index, epoch, time, end);
+        file.blocks = blocks;
+        return file;
+    }
 
- public long blocks() {
+    public long blocks() {
         return blocks;
     }
 
@@ -185,9 +199,13 @@ public final class CheckpointFile {
     }
 
     /** @param padding the number of empty entries for the first queue, which every release replaces with the real one */
- private static void writeQueues(DataOutputStream out, Map<Long, List<QueueStore.ListedSegment>> queues, int padding) throws IOException {
- out.writeInt(padding + queues.size());
- for (int i = 0; i < padding; i++) { out.writeLong(queues.keySet().iterator().next()); out.writeInt(0); }
+    private static void writeQueues(DataOutputStream out, Map<Long, List<QueueStore.ListedSegment>> queues, int padding)
+            throws IOException {
+        out.writeInt(padding + queues.size());
+        for (int i = 0; i < padding; i++) {
+            out.writeLong(queues.keySet().iterator().next());
+            out.writeInt(0);
+        }
         for (Map.Entry<Long, List<QueueStore.ListedSegment>> queue : queues.entrySet()) {
             out.writeLong(queue.getKey());
             out.writeInt(queue.getValue().size());

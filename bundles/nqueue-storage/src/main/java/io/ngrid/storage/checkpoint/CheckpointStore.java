@@ -1,6 +1,5 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Checkpoints;
@@ -13,6 +12,7 @@ import io.ngrid.storage.file.Leftovers;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
+import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -157,9 +157,9 @@ public final class CheckpointStore implements Checkpoints {
         }
         written = null;
         try {
- if (at.index() == index.get()) { // nothing has changed; never overwrite the file that CURRENT points to
-  return current != null && bodies.repairs().needsCheckpoint() ? relist(current, at, live) : 0;
- }
+            if (at.index() == index.get()) { // nothing has changed; never overwrite the file that CURRENT points to
+                return current != null && bodies.repairs().needsCheckpoint() ? relist(current, at, live) : 0;
+            }
             long before = bodies.diskBytes();
             Map<Long, List<ListedSegment>> queues = bodies.write(at, live, state::checkDeadline);
             long size = writeFile(at, queues, state);
@@ -178,31 +178,31 @@ public final class CheckpointStore implements Checkpoints {
      * Atomically replaces the current checkpoint with one that lists repaired segments [D6]. The repair cannot wait for another entry,
      * because the quorum for that entry may need a snapshot first. It does wait for the readers of the checkpoint.
      */
- private long relist(CheckpointFile old, FrozenBounds at, LiveBodies live) throws IOException {
-  Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
-  if (queues.equals(old.queues())) {
-   bodies.onPublished(at, queues);
-  } else if (!pins.isPinned(old.path)) {
-   String temporary = old.path + QueueSegment.TEMP_SUFFIX;
-   leftovers.forget(temporary);
-   try {
-    old.writeRelisted(temporary, at, queues);
-    CheckpointFile verified = CheckpointFile.open(disk, temporary).at(old.path);
-    synchronized (this) {
-     if (!pins.isPinned(old.path)) {
-      StorageFailures.rename(disk, directory(), temporary, old.path);
-      bytes = verified.size();
-      release(at, new Written(at, queues, bytes), null, verified);
-     }
+    private long relist(CheckpointFile old, FrozenBounds at, LiveBodies live) throws IOException {
+        Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
+        if (queues.equals(old.queues())) {
+            bodies.onPublished(at, queues);
+        } else if (!pins.isPinned(old.path)) {
+            String temporary = old.path + QueueSegment.TEMP_SUFFIX;
+            leftovers.forget(temporary);
+            try {
+                old.writeRelisted(temporary, at, queues);
+                CheckpointFile verified = CheckpointFile.open(disk, temporary).at(old.path);
+                synchronized (this) {
+                    if (!pins.isPinned(old.path)) {
+                        StorageFailures.rename(disk, directory(), temporary, old.path);
+                        bytes = verified.size();
+                        release(at, new Written(at, queues, bytes), null, verified);
+                    }
+                }
+            } finally {
+                leftovers.delete(temporary);
+            }
+        }
+        return bytes;
     }
-   } finally {
-    leftovers.delete(temporary);
-   }
-  }
-  return bytes;
- }
 
- private long writeFile(FrozenBounds at, Map<Long, List<ListedSegment>> queues, StateWriter state)
+    private long writeFile(FrozenBounds at, Map<Long, List<ListedSegment>> queues, StateWriter state)
             throws IOException {
         String path = Segments.path(directory(), CurrentFile.name(at.index()));
         leftovers.forget(path);
@@ -297,7 +297,9 @@ public final class CheckpointStore implements Checkpoints {
     public synchronized @Nullable Snapshot pin() {
         CheckpointFile file = current;
         try {
-            return file == null ? null : new PinnedSnapshot(disk, pins, file, bodies.repairs(), CurrentFile.bodies(group, generation));
+            return file == null
+                    ? null
+                    : new PinnedSnapshot(disk, pins, file, bodies.repairs(), CurrentFile.bodies(group, generation));
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + file.path, e);
         }

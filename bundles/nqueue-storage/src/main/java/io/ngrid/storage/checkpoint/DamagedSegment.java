@@ -1,24 +1,24 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.storage.segment.QueueSegment;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import io.ngrid.storage.segment.QueueStore;
-import io.ngrid.spi.storage.Disk;
-import io.ngrid.storage.segment.SegmentCompactor;
-import io.ngrid.spi.storage.CorruptionException;
-import io.ngrid.spi.storage.ShortageException;
-import java.util.List;
 import io.ngrid.spi.storage.Checkpoints;
-import java.util.NavigableMap;
-import java.util.stream.Collectors;
-import java.io.IOException;
-import java.util.Deque;
+import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.segment.IntactRecords;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
+import io.ngrid.storage.segment.QueueSegment;
+import io.ngrid.storage.segment.QueueStore;
+import io.ngrid.storage.segment.SegmentCompactor;
+import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The bodies that remain of a queue segment that is damaged or has gaps, and those that peers have supplied for it [D6]. Thread-safe. */
 final class DamagedSegment {
@@ -80,7 +80,8 @@ final class DamagedSegment {
         Scan known = scan;
         long length = segment.length();
         if (known == null || known.length != length) {
-            List<IntactRecords> files = new ArrayList<>(List.of(scan(segment.path(), length, (sequence, time, body) -> {})));
+            List<IntactRecords> files =
+                    new ArrayList<>(List.of(scan(segment.path(), length, (sequence, time, body) -> {})));
             for (String original : segment.originals()) {
                 if (disk.exists(original)) {
                     files.add(scan(original, Long.MAX_VALUE, (sequence, time, body) -> {}));
@@ -134,7 +135,9 @@ final class DamagedSegment {
 
     /** Writes the live elements into a new file, in one pass over the old one. Checkpoint thread only. */
     SegmentCompactor.Compaction rewrite(Checkpoints.LiveBodies live, long now) throws IOException {
-        Deque<Long> remaining = live.between(queue, segment.first(), segment.last()).boxed().collect(Collectors.toCollection(ArrayDeque::new));
+        Deque<Long> remaining = live.between(queue, segment.first(), segment.last())
+                .boxed()
+                .collect(Collectors.toCollection(ArrayDeque::new));
         return store.compactor().rewrite(segment, sink -> {
             scan(segment.path(), segment.length(), (intact, time, body) -> {
                 while (!remaining.isEmpty() && remaining.element() <= intact) {

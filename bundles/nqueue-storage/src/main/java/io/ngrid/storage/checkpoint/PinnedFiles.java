@@ -26,9 +26,11 @@ public final class PinnedFiles {
         }
     }
 
-    synchronized boolean isPinned(String path) { return counts.containsKey(path); }
+    synchronized boolean isPinned(String path) {
+        return counts.containsKey(path);
+    }
 
-/** Returns whether an obsolete file must be kept. If so, {@link #pollUnpinned} reports when it may be deleted. */
+    /** Returns whether an obsolete file must be kept. If so, {@link #pollUnpinned} reports when it may be deleted. */
     synchronized boolean retains(String path) {
         boolean pinned = counts.containsKey(path);
         if (pinned) {

@@ -1,11 +1,10 @@
 package io.ngrid.storage.checkpoint;
 
-import java.util.TreeMap;
-import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.Snapshot;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class PinnedSnapshot implements Snapshot {
     private final Disk disk;
     private final PinnedFiles pins;
-private final SegmentRepairs repairs;
+    private final SegmentRepairs repairs;
     private final long index;
     private final long epoch;
     private final String bodies;
@@ -38,10 +38,11 @@ private final SegmentRepairs repairs;
     private boolean closed;
 
     /** Pins a checkpoint and the segments that it lists. */
-    PinnedSnapshot(Disk disk, PinnedFiles pins, CheckpointFile checkpoint, SegmentRepairs repairs, String bodies) throws IOException {
+    PinnedSnapshot(Disk disk, PinnedFiles pins, CheckpointFile checkpoint, SegmentRepairs repairs, String bodies)
+            throws IOException {
         this.disk = disk;
         this.pins = pins;
-this.repairs = repairs;
+        this.repairs = repairs;
         this.index = checkpoint.index;
         this.epoch = checkpoint.epoch;
         this.bodies = bodies;
@@ -119,51 +120,66 @@ this.repairs = repairs;
             }
             return bytes.array();
         } catch (CorruptionException e) {
- throw startRepair(path, e);
- } catch (IOException e) { throw file > 0 && StorageFailures.isDamage(e) ? startRepair(path, e) : StorageFailures.of(disk, "read " + path, e); } }
+            throw startRepair(path, e);
+        } catch (IOException e) {
+            throw file > 0 && StorageFailures.isDamage(e)
+                    ? startRepair(path, e)
+                    : StorageFailures.of(disk, "read " + path, e);
+        }
+    }
 
- private UnfinishedException startRepair(String path, Exception failure) {
-  String damage = QueueSegment.describe(path, failure);
-  repairs.report(path, damage);
-  return new UnfinishedException(damage + "; the node is repairing that file", null);
- }
+    private UnfinishedException startRepair(String path, Exception failure) {
+        String damage = QueueSegment.describe(path, failure);
+        repairs.report(path, damage);
+        return new UnfinishedException(damage + "; the node is repairing that file", null);
+    }
 
     @Override
     public void verify(Consumer<String> onFile) {
         try {
             onFile.accept(paths.get(0));
- UnfinishedException damage = null;
- for (Map.Entry<Long, List<ListedSegment>> queue : CheckpointFile.open(disk, paths.get(0)).queues().entrySet()) {
-  for (ListedSegment segment : queue.getValue()) {
-   try {
-    verify(disk, bodies, queue.getKey(), segment, onFile);
-   } catch (IOException | CorruptionException e) {
-    if (!StorageFailures.isDamage(e)) { throw e; }
-    damage = startRepair(path(bodies, queue.getKey(), segment), e);
-   }
-  }
- }
- if (damage != null) { throw damage; }
+            UnfinishedException damage = null;
+            for (Map.Entry<Long, List<ListedSegment>> queue :
+                    CheckpointFile.open(disk, paths.get(0)).queues().entrySet()) {
+                for (ListedSegment segment : queue.getValue()) {
+                    try {
+                        verify(disk, bodies, queue.getKey(), segment, onFile);
+                    } catch (IOException | CorruptionException e) {
+                        if (!StorageFailures.isDamage(e)) {
+                            throw e;
+                        }
+                        damage = startRepair(path(bodies, queue.getKey(), segment), e);
+                    }
+                }
+            }
+            if (damage != null) {
+                throw damage;
+            }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify " + paths.get(0) + " and its segments", e);
         }
     }
 
     /** Verifies the segments that a checkpoint lists, and returns their gaps by queue. */
- public static Map<Long, List<Long>> verify(Disk disk, CheckpointFile checkpoint, String bodies, Consumer<String> onFile) throws IOException {
-  Map<Long, List<Long>> gaps = new TreeMap<>();
-  for (Map.Entry<Long, List<ListedSegment>> queue : checkpoint.queues().entrySet()) {
-   for (ListedSegment segment : queue.getValue()) {
-    verify(disk, bodies, queue.getKey(), segment, onFile).gaps().forEach(sequence -> gaps.computeIfAbsent(queue.getKey(), key -> new ArrayList<>()).add(sequence));
-   }
-  }
-  return gaps;
- }
+    public static Map<Long, List<Long>> verify(
+            Disk disk, CheckpointFile checkpoint, String bodies, Consumer<String> onFile) throws IOException {
+        Map<Long, List<Long>> gaps = new TreeMap<>();
+        for (Map.Entry<Long, List<ListedSegment>> queue : checkpoint.queues().entrySet()) {
+            for (ListedSegment segment : queue.getValue()) {
+                verify(disk, bodies, queue.getKey(), segment, onFile)
+                        .gaps()
+                        .forEach(sequence -> gaps.computeIfAbsent(queue.getKey(), key -> new ArrayList<>())
+                                .add(sequence));
+            }
+        }
+        return gaps;
+    }
 
- private static QueueSegment.Content verify(Disk disk, String bodies, long queue, ListedSegment segment, Consumer<String> onFile) throws IOException {
-  onFile.accept(path(bodies, queue, segment));
-  return QueueSegment.verify(disk, Segments.path(bodies, String.valueOf(queue)), queue, segment);
- }
+    private static QueueSegment.Content verify(
+            Disk disk, String bodies, long queue, ListedSegment segment, Consumer<String> onFile) throws IOException {
+        onFile.accept(path(bodies, queue, segment));
+        return QueueSegment.verify(disk, Segments.path(bodies, String.valueOf(queue)), queue, segment);
+    }
 
     private DiskFile open(int file) throws IOException {
         DiskFile current = open;

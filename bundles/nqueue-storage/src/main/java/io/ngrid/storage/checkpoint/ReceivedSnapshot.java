@@ -1,30 +1,30 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.spi.storage.ShortageException;
-import io.ngrid.spi.storage.Shortage;
-import java.util.function.LongFunction;
-import java.util.LinkedHashMap;
-import java.util.TreeMap;
-import io.ngrid.storage.segment.QueueStore;
-import io.ngrid.storage.segment.SegmentFiles;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment;
+import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
+import io.ngrid.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +38,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     /** Name of the file that identifies the sender and the snapshot until it is installed. */
     static final String SOURCE = "source";
 
-private static final String UNCONFIRMED = "unconfirmed";
+    private static final String UNCONFIRMED = "unconfirmed";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceivedSnapshot.class);
 
@@ -52,7 +52,7 @@ private static final String UNCONFIRMED = "unconfirmed";
     private final long index;
     private final long epoch;
     private final List<Part> parts = new ArrayList<>();
-private final Map<Part, List<Long>> gaps = new LinkedHashMap<>();
+    private final Map<Part, List<Long>> gaps = new LinkedHashMap<>();
     private @Nullable DiskFile open;
     private int file;
     private long offset;
@@ -108,9 +108,13 @@ private final Map<Part, List<Long>> gaps = new LinkedHashMap<>();
     }
 
     private void writeFile(String directory, String path, byte[] content) throws IOException {
- disk.delete(path);
- try (DiskFile file = disk.open(path, true)) { file.write(new ByteBuffer[] {ByteBuffer.wrap(content)}, 0); StorageFailures.force(file, path); }
- StorageFailures.forceDirectory(disk, directory); }
+        disk.delete(path);
+        try (DiskFile file = disk.open(path, true)) {
+            file.write(new ByteBuffer[] {ByteBuffer.wrap(content)}, 0);
+            StorageFailures.force(file, path);
+        }
+        StorageFailures.forceDirectory(disk, directory);
+    }
 
     /** Resumes an earlier transfer. Returns false if none of its files can be reused. */
     private boolean tryResume(byte[] name, long length) throws IOException {
@@ -235,8 +239,11 @@ private final Map<Part, List<Long>> gaps = new LinkedHashMap<>();
             }
             expect(checkpoint.queues());
         } else {
-            List<Long> missing = QueueSegment.verify(disk, queueDirectory(part.queue), part.queue, part.segment).gaps();
-if (!missing.isEmpty()) { gaps.put(part, missing); }
+            List<Long> missing = QueueSegment.verify(disk, queueDirectory(part.queue), part.queue, part.segment)
+                    .gaps();
+            if (!missing.isEmpty()) {
+                gaps.put(part, missing);
+            }
         }
     }
 
@@ -253,57 +260,63 @@ if (!missing.isEmpty()) { gaps.put(part, missing); }
     }
 
     @Override
- public Map<Long, List<Long>> gaps() {
-  Map<Long, List<Long>> byQueue = new TreeMap<>();
-  gaps.forEach((part, sequences) -> byQueue.computeIfAbsent(part.queue, queue -> new ArrayList<>()).addAll(sequences));
-  return byQueue;
- }
-
- /** A segment with gaps is always a copy, so the bodies can take the name of its original, where the repair looks for them. */
- @Override
- public void fillGaps(long queue, LongFunction<byte @Nullable []> own) {
-  gaps.forEach((part, sequences) -> {
-   if (part.queue == queue && part.segment != null) {
-    try {
-     writeOriginal(queue, part.segment, sequences, own);
-    } catch (IOException e) {
-     throw StorageFailures.unfinished(disk, "save the elements that snapshot " + index + " lacks", e);
+    public Map<Long, List<Long>> gaps() {
+        Map<Long, List<Long>> byQueue = new TreeMap<>();
+        gaps.forEach((part, sequences) ->
+                byQueue.computeIfAbsent(part.queue, queue -> new ArrayList<>()).addAll(sequences));
+        return byQueue;
     }
-   }
-  });
- }
 
- private void writeOriginal(long queue, ListedSegment copy, List<Long> sequences, LongFunction<byte @Nullable []> own) throws IOException {
-  QueueStore original = QueueStore.forCheckpoints(new SegmentFiles(disk, 1), queueDirectory(queue), queue, index, Long.MAX_VALUE);
-  try {
-   for (long sequence : sequences) {
-    byte[] body = own.apply(sequence);
-    if (body != null) {
-     if (original.segments().isEmpty()) { original.roll(copy.first()); }
-     original.append(sequence, 0, body);
+    /** A segment with gaps is always a copy, so the bodies can take the name of its original, where the repair looks for them. */
+    @Override
+    public void fillGaps(long queue, LongFunction<byte @Nullable []> own) {
+        gaps.forEach((part, sequences) -> {
+            if (part.queue == queue && part.segment != null) {
+                try {
+                    writeOriginal(queue, part.segment, sequences, own);
+                } catch (IOException e) {
+                    throw StorageFailures.unfinished(disk, "save the elements that snapshot " + index + " lacks", e);
+                }
+            }
+        });
     }
-   }
-   original.force();
-   original.forceNames();
-  } finally {
-   original.close();
-  }
- }
 
- @Override
- public String keepUnconfirmed(long queue, long sequence, byte[] body) {
-  String path = Segments.path(UNCONFIRMED, queue + "-" + sequence);
-  try {
-   disk.createDirectory(UNCONFIRMED);
-   StorageFailures.forceDirectory(disk, "");
-   writeFile(UNCONFIRMED, path, body);
-   return path;
-  } catch (IOException e) {
-   throw StorageFailures.unfinished(disk, "write " + path, e);
-  }
- }
+    private void writeOriginal(
+            long queue, ListedSegment copy, List<Long> sequences, LongFunction<byte @Nullable []> own)
+            throws IOException {
+        QueueStore original = QueueStore.forCheckpoints(
+                new SegmentFiles(disk, 1), queueDirectory(queue), queue, index, Long.MAX_VALUE);
+        try {
+            for (long sequence : sequences) {
+                byte[] body = own.apply(sequence);
+                if (body != null) {
+                    if (original.segments().isEmpty()) {
+                        original.roll(copy.first());
+                    }
+                    original.append(sequence, 0, body);
+                }
+            }
+            original.force();
+            original.forceNames();
+        } finally {
+            original.close();
+        }
+    }
 
- @Override
+    @Override
+    public String keepUnconfirmed(long queue, long sequence, byte[] body) {
+        String path = Segments.path(UNCONFIRMED, queue + "-" + sequence);
+        try {
+            disk.createDirectory(UNCONFIRMED);
+            StorageFailures.forceDirectory(disk, "");
+            writeFile(UNCONFIRMED, path, body);
+            return path;
+        } catch (IOException e) {
+            throw StorageFailures.unfinished(disk, "write " + path, e);
+        }
+    }
+
+    @Override
     public void discard() {
         try {
             closeFile();

@@ -1,31 +1,31 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.storage.segment.QueueSegment;
-import org.slf4j.Logger;
+import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.CheckProgress;
-import org.slf4j.LoggerFactory;
+import io.ngrid.spi.storage.Checkpoints;
+import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.storage.file.Segments;
+import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.SegmentCompactor;
-import io.ngrid.api.Printable;
 import io.ngrid.storage.segment.SplicedLayout;
-import io.ngrid.spi.storage.Checkpoints;
+import java.io.IOException;
 import java.util.LinkedHashSet;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.ngrid.storage.file.Segments;
-import java.util.Map;
-import io.ngrid.spi.storage.Disk;
-import io.ngrid.spi.storage.CorruptionException;
-import io.ngrid.storage.file.StorageFailures;
-import java.util.List;
-import java.util.Objects;
-import java.io.IOException;
-import io.ngrid.spi.storage.Repairs;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Tracks the queue segments that are damaged or have gaps, until a published checkpoint lists their complete successors [D6]. */
 public final class SegmentRepairs implements Repairs {
@@ -56,7 +56,10 @@ public final class SegmentRepairs implements Repairs {
     @Override
     public void opened(Checkpoints.LiveBodies live) {
         bodies.locateUnopened(live);
-        bodies.stores().forEach((queue, store) -> store.segments().stream().filter(QueueSegment::needsRepair).forEach(segment -> discovered(queue, store, segment)));
+        bodies.stores()
+                .forEach((queue, store) -> store.segments().stream()
+                        .filter(QueueSegment::needsRepair)
+                        .forEach(segment -> discovered(queue, store, segment)));
     }
 
     /** Starts the repair of a file, unless it has been replaced already. Returns false if it does not belong to a queue. */
@@ -68,7 +71,9 @@ public final class SegmentRepairs implements Repairs {
         long queue = Long.parseLong(name.group(1));
         QueueStore store = bodies.existingStore(queue);
         QueueSegment segment = store == null ? null : store.find(Long.parseLong(name.group(2)));
-        if (store != null && segment != null && (path.equals(segment.path()) || path.equals(SplicedLayout.linkPath(segment.path())))) {
+        if (store != null
+                && segment != null
+                && (path.equals(segment.path()) || path.equals(SplicedLayout.linkPath(segment.path())))) {
             report(queue, store, segment, damage);
         }
         return true;
@@ -85,12 +90,16 @@ public final class SegmentRepairs implements Repairs {
         track(queue, store, segment).forgetScan();
         discoveries.incrementAndGet();
         if (segment.damage() != null) {
-            LOG.warn("event=damage_found directory={} reason=\"{}\"; repairing", disk.root(), Printable.message(segment.damage()));
+            LOG.warn(
+                    "event=damage_found directory={} reason=\"{}\"; repairing",
+                    disk.root(),
+                    Printable.message(segment.damage()));
         }
     }
 
     private DamagedSegment track(long queue, QueueStore store, QueueSegment segment) {
-        return byPath.computeIfAbsent(segment.path(), path -> new DamagedSegment(disk, queue, store, segment, this::limitScans));
+        return byPath.computeIfAbsent(
+                segment.path(), path -> new DamagedSegment(disk, queue, store, segment, this::limitScans));
     }
 
     private synchronized void limitScans(DamagedSegment latest) {
@@ -111,7 +120,12 @@ public final class SegmentRepairs implements Repairs {
         for (long queue = position.queue(); queue >= 0; queue = bodies.queueBefore(queue)) {
             QueueStore store = bodies.existingStore(queue);
             long end = queue == position.queue() ? position.first() : Long.MAX_VALUE;
-            QueueSegment segment = store == null ? null : store.segments().stream().filter(each -> each.first() < end).reduce((earlier, later) -> later).orElse(null);
+            QueueSegment segment = store == null
+                    ? null
+                    : store.segments().stream()
+                            .filter(each -> each.first() < end)
+                            .reduce((earlier, later) -> later)
+                            .orElse(null);
             if (store != null && segment != null) {
                 try {
                     QueueSegment.verify(disk, Segments.path(directory, String.valueOf(queue)), queue, segment.listed());
@@ -187,7 +201,10 @@ public final class SegmentRepairs implements Repairs {
             return List.of();
         }
         damaged.forgetScan(); // a read error may have ended, or an operator may have put the file back
-        return live.between(damaged.queue, damaged.segment.first(), damaged.segment.last()).filter(sequence -> lacks(damaged, sequence)).boxed().toList();
+        return live.between(damaged.queue, damaged.segment.first(), damaged.segment.last())
+                .filter(sequence -> lacks(damaged, sequence))
+                .boxed()
+                .toList();
     }
 
     // ---- repairing
@@ -201,7 +218,9 @@ public final class SegmentRepairs implements Repairs {
     /** Frees supplied bodies, which could otherwise fill the heap while a full disk prevents the rewrite. */
     void release(long queue, long first, long last) {
         if (!byPath.isEmpty()) {
-            byPath.values().stream().filter(damaged -> damaged.queue == queue).forEach(damaged -> damaged.release(first, last));
+            byPath.values().stream()
+                    .filter(damaged -> damaged.queue == queue)
+                    .forEach(damaged -> damaged.release(first, last));
         }
     }
 
@@ -223,12 +242,16 @@ public final class SegmentRepairs implements Repairs {
                 }
             } catch (IOException e) { // the checkpoint must continue, because it frees space [D3]
                 damaged.allowedGaps = DamagedSegment.NOT_SCHEDULED;
-                LOG.warn("event=repair_failed file={} reason=\"{}\"; retrying", damaged.segment, Printable.message(e.getMessage()));
+                LOG.warn(
+                        "event=repair_failed file={} reason=\"{}\"; retrying",
+                        damaged.segment,
+                        Printable.message(e.getMessage()));
             }
         }
     }
 
-    private void replace(DamagedSegment damaged, SegmentCompactor.Compaction rewritten, SpaceReclaimer.Host host) throws IOException {
+    private void replace(DamagedSegment damaged, SegmentCompactor.Compaction rewritten, SpaceReclaimer.Host host)
+            throws IOException {
         QueueSegment copy = rewritten.copy();
         if (copy.gaps() > damaged.allowedGaps) { // the peers have not been asked for all of them
             damaged.allowedGaps = DamagedSegment.NOT_SCHEDULED;
@@ -237,7 +260,8 @@ public final class SegmentRepairs implements Repairs {
             return;
         }
         if (!host.replace(damaged.store, rewritten)) {
-            throw new IllegalStateException(damaged.segment + ": " + copy.count() + " elements are live, or a concurrent freeze occurred");
+            throw new IllegalStateException(
+                    damaged.segment + ": " + copy.count() + " elements are live, or a concurrent freeze occurred");
         }
         if (copy.gaps() > 0) {
             track(damaged.queue, damaged.store, copy);
@@ -266,7 +290,13 @@ public final class SegmentRepairs implements Repairs {
 
     @Override
     public List<DamagedFile> files() {
-        return current().map(damaged -> new DamagedFile(damaged.segment.path(), damaged.queue, Objects.requireNonNullElse(damaged.segment.damage(), ""), damaged.suppliedBytes())).toList();
+        return current()
+                .map(damaged -> new DamagedFile(
+                        damaged.segment.path(),
+                        damaged.queue,
+                        Objects.requireNonNullElse(damaged.segment.damage(), ""),
+                        damaged.suppliedBytes()))
+                .toList();
     }
 
     @Override
@@ -290,7 +320,9 @@ public final class SegmentRepairs implements Repairs {
 
     @Override
     public long pendingFiles() {
-        return byPath.values().stream().filter(damaged -> damaged.segment.damage() != null || awaitsCheckpoint(damaged)).count();
+        return byPath.values().stream()
+                .filter(damaged -> damaged.segment.damage() != null || awaitsCheckpoint(damaged))
+                .count();
     }
 
     @Override

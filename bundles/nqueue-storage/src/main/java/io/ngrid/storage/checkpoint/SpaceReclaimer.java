@@ -1,8 +1,8 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.Checkpoints.LiveBodies;
+import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.storage.file.ParallelTasks;
 import io.ngrid.storage.segment.QueueSegment;
@@ -50,8 +50,8 @@ final class SpaceReclaimer {
         /** Whether the rest should be left to the next checkpoint, given the bytes read and written so far. */
         boolean shouldPostpone(long workBytes);
 
-/** Starts the repair of a segment [D6]. */
-void damaged(CorruptionException damage);
+        /** Starts the repair of a segment [D6]. */
+        void damaged(CorruptionException damage);
     }
 
     private record Owned(long queue, QueueStore store, QueueSegment segment) {}
@@ -192,14 +192,19 @@ void damaged(CorruptionException damage);
 
     /** Returns false if the step failed or was postponed, or if the segment has been merged with a neighbour. */
     private boolean attempt(Owned owned, ParallelTasks.Task<Owned> step) {
-        if (failedQueues.contains(owned.queue) || owned.segment.needsRepair()
+        if (failedQueues.contains(owned.queue)
+                || owned.segment.needsRepair()
                 || owned.store.find(owned.segment.first()) != owned.segment
                 || host.shouldPostpone(workBytes.get())) {
             return false;
         }
         try {
             step.run(owned);
-            return true; } catch (CorruptionException e) { host.damaged(e); return false; } catch (IOException e) { // out of space [D3]; the segments stay uncompacted
+            return true;
+        } catch (CorruptionException e) {
+            host.damaged(e);
+            return false;
+        } catch (IOException e) { // out of space [D3]; the segments stay uncompacted
             if (failedQueues.isEmpty()) { // the other queues probably have the same problem
                 LOG.warn("event=copy_failed queue={} reason=\"{}\"", owned.queue, Printable.message(e.getMessage()));
             }

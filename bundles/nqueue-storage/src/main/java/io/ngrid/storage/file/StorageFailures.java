@@ -1,7 +1,5 @@
 package io.ngrid.storage.file;
 
-import java.nio.file.AccessDeniedException;
-import java.nio.channels.ClosedChannelException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.CorruptionException;
@@ -12,6 +10,8 @@ import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.AccessDeniedException;
 import java.util.concurrent.Callable;
 
 /**
@@ -74,7 +74,9 @@ public final class StorageFailures {
     /** Whether a failure to read a file shows that its content is damaged or gone. A lack of permission, or a closed file, does not. */
     public static boolean isDamage(Exception e) {
         return e instanceof CorruptionException
-                || (e instanceof IOException && Shortage.of(e) == null && !(e instanceof AccessDeniedException || e instanceof ClosedChannelException));
+                || (e instanceof IOException
+                        && Shortage.of(e) == null
+                        && !(e instanceof AccessDeniedException || e instanceof ClosedChannelException));
     }
 
     /** Rethrows a shortage, so that it is not mistaken for a missing or damaged file. */

@@ -100,7 +100,8 @@ public final class LogRemains {
         long size = last.file.size();
         boolean endsEarly = chain.rolled
                 ? chain.trailingSegments().isEmpty()
-                : size < last.header.size() && !(chain.sealed && chain.isClean && size >= chain.offset + Records.HEADER);
+                : size < last.header.size()
+                        && !(chain.sealed && chain.isClean && size >= chain.offset + Records.HEADER);
         return endsEarly
                 ? new CorruptionException(
                         last.path,

@@ -1,13 +1,13 @@
 package io.ngrid.storage.node;
 
-import io.ngrid.storage.file.Segments;
-import java.io.IOException;
-import io.ngrid.spi.storage.Disk;
-import io.ngrid.storage.file.SmallFile;
 import io.ngrid.spi.storage.CheckProgress;
-import java.nio.ByteBuffer;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Disk;
+import io.ngrid.storage.file.Segments;
+import io.ngrid.storage.file.SmallFile;
 import io.ngrid.storage.file.StorageFailures;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /** The {@code check} file, which lets the background check continue after a restart [D8]. */
 final class CheckFile {
@@ -21,7 +21,12 @@ final class CheckFile {
     static CheckProgress read(Disk disk) {
         try {
             ByteBuffer in = ByteBuffer.wrap(SmallFile.read(disk, PATH, MAGIC));
-            return StorageFailures.decode(PATH, () -> new CheckProgress(in.getLong(), in.getLong(), in.hasRemaining() ? new CheckProgress.Position(in.getLong(), in.getLong(), 0) : null));
+            return StorageFailures.decode(
+                    PATH,
+                    () -> new CheckProgress(
+                            in.getLong(),
+                            in.getLong(),
+                            in.hasRemaining() ? new CheckProgress.Position(in.getLong(), in.getLong(), 0) : null));
         } catch (IOException | CorruptionException e) {
             return CheckProgress.NONE; // the check starts again
         }
@@ -29,7 +34,9 @@ final class CheckFile {
 
     static void write(Disk disk, CheckProgress progress) throws IOException {
         CheckProgress.Position position = progress.position();
-        ByteBuffer out = ByteBuffer.allocate((position == null ? 2 : 4) * Long.BYTES).putLong(progress.startedMillis()).putLong(progress.completedMillis());
+        ByteBuffer out = ByteBuffer.allocate((position == null ? 2 : 4) * Long.BYTES)
+                .putLong(progress.startedMillis())
+                .putLong(progress.completedMillis());
         if (position != null) {
             out.putLong(position.queue()).putLong(position.first());
         }

@@ -1,13 +1,13 @@
 package io.ngrid.storage.node;
 
-import io.ngrid.spi.storage.StorageException;
-import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedClock;
+import io.ngrid.spi.storage.Snapshot;
+import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.checkpoint.CheckpointStore;
@@ -44,7 +44,7 @@ public final class DirectoryCheck {
     private static final String NOTE_IGNORED = "ignored by the node";
 
     static final String WITH_GAPS = "elements with gaps";
-private static final String SHARED_BODIES = "bodies in a log segment";
+    private static final String SHARED_BODIES = "bodies in a log segment";
 
     /** Marks a node that was forced to continue without its quorum [M7]. */
     private static final String RECOVERED = "recovered";
@@ -66,7 +66,7 @@ private static final String SHARED_BODIES = "bodies in a log segment";
     private final Consumer<String> onFile;
     private final List<FileCheck> results = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
-private boolean withQueues = true;
+    private boolean withQueues = true;
 
     /**
      * @param onFile called before each file is read; may throw to abort
@@ -132,23 +132,28 @@ private boolean withQueues = true;
     }
 
     /** Verifies the directory of a running node, skipping data that other threads may be modifying. */
-    DirectoryCheck verifyOnline(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints, boolean queues) throws IOException {
-withQueues = queues;
+    DirectoryCheck verifyOnline(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints, boolean queues)
+            throws IOException {
+        withQueues = queues;
         identity();
         checkVote(votes::validSlots);
         String current = Segments.path(GROUP, CurrentFile.FILE);
- check(current, "checkpoint", () -> {
-  try (Snapshot pinned = checkpoints.pin()) {
-   if (pinned != null) {
-    checkpoint(new CurrentFile(checkpoints.generation(), pinned.index(), false));
-    if (CurrentFile.read(disk, GROUP) == null) { throw new CorruptionException(current, 0, "the file is missing"); }
-   }
-  } catch (StorageException e) {
-   if (e.getCause() instanceof IOException unreadable) { throw unreadable; }
-   throw e;
-  }
- });
- log(log);
+        check(current, "checkpoint", () -> {
+            try (Snapshot pinned = checkpoints.pin()) {
+                if (pinned != null) {
+                    checkpoint(new CurrentFile(checkpoints.generation(), pinned.index(), false));
+                    if (CurrentFile.read(disk, GROUP) == null) {
+                        throw new CorruptionException(current, 0, "the file is missing");
+                    }
+                }
+            } catch (StorageException e) {
+                if (e.getCause() instanceof IOException unreadable) {
+                    throw unreadable;
+                }
+                throw e;
+            }
+        });
+        log(log);
         return this;
     }
 
@@ -241,10 +246,10 @@ withQueues = queues;
             String directory = Segments.path(bodies, String.valueOf(queue));
             QueueSegment.Content content = QueueSegment.verify(disk, directory, queue, listed);
             if (!content.gaps().isEmpty()) {
- gaps(directory, listed, content);
- return;
- }
- String note = content.trailingBytes() == 0
+                gaps(directory, listed, content);
+                return;
+            }
+            String note = content.trailingBytes() == 0
                     ? ""
                     : content.trailingBytes() + " bytes after offset " + listed.length()
                             + " were written after the checkpoint";
@@ -269,17 +274,25 @@ withQueues = queues;
     }
 
     private void gaps(String directory, ListedSegment listed, QueueSegment.Content content) throws IOException {
- for (int copy = 0; copy < listed.copy(); copy++) {
-  String original = Segments.path(directory, QueueSegment.name(listed.first(), copy));
-  for (String path : List.of(original, SplicedLayout.linkPath(original))) {
-   if (disk.exists(path)) { add(path, "damaged original", 0, 0, Verdict.UNREAD, "kept while " + listed.name() + " has gaps"); }
-  }
- }
- add(Segments.path(directory, listed.name()), WITH_GAPS, content.elements(), listed.length(), Verdict.CORRUPT,
-   "no intact copy was found of " + content.gaps().size() + " of its elements, the first of which is " + content.gaps().get(0));
- }
+        for (int copy = 0; copy < listed.copy(); copy++) {
+            String original = Segments.path(directory, QueueSegment.name(listed.first(), copy));
+            for (String path : List.of(original, SplicedLayout.linkPath(original))) {
+                if (disk.exists(path)) {
+                    add(path, "damaged original", 0, 0, Verdict.UNREAD, "kept while " + listed.name() + " has gaps");
+                }
+            }
+        }
+        add(
+                Segments.path(directory, listed.name()),
+                WITH_GAPS,
+                content.elements(),
+                listed.length(),
+                Verdict.CORRUPT,
+                "no intact copy was found of " + content.gaps().size() + " of its elements, the first of which is "
+                        + content.gaps().get(0));
+    }
 
- private void log(SegmentedLog log) throws IOException {
+    private void log(SegmentedLog log) throws IOException {
         try {
             reportLog(log.read(onFile));
         } catch (CorruptionException e) {
@@ -385,7 +398,13 @@ withQueues = queues;
 
     private void checkLeftover(String path) throws IOException {
         if (KeptDirectories.isKept(path)) {
-            add(path, "kept files", 0, 0, Verdict.LEFT_OVER, "the data directory before a refill; verify it separately");
+            add(
+                    path,
+                    "kept files",
+                    0,
+                    0,
+                    Verdict.LEFT_OVER,
+                    "the data directory before a refill; verify it separately");
         } else if ((!disk.isLink(path) || DIRECTORIES.matcher(path).matches())
                 && !disk.list(path).isEmpty()) {
             checkLeftovers(path);
@@ -394,7 +413,8 @@ withQueues = queues;
         } else if (path.equals(RECOVERED)) {
             ok(path, "record of recoveries", 0, size(path), "");
         } else if (!seen.contains(path)
-                && !List.of(NodeStorage.LOCK, EVENTS, CheckFile.PATH, EVENTS_TEMPORARY).contains(path)
+                && !List.of(NodeStorage.LOCK, EVENTS, CheckFile.PATH, EVENTS_TEMPORARY)
+                        .contains(path)
                 && !DIRECTORIES.matcher(path).matches()) {
             boolean deleted = isDeletedAtStart(path);
             add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NOTE_DELETED_LATER : NOTE_IGNORED);

@@ -1,12 +1,12 @@
 package io.ngrid.storage.node;
 
-import io.ngrid.storage.file.Segments;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Identity;
+import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.SmallFile;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.ByteArrayInputStream;

@@ -1,19 +1,19 @@
 package io.ngrid.storage.node;
 
-import io.ngrid.spi.storage.Disk;
-import org.jspecify.annotations.Nullable;
-import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.storage.file.Segments;
+import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.util.ArrayList;
-import io.ngrid.spi.ClusterId;
-import io.ngrid.storage.file.Segments;
-import io.ngrid.spi.storage.KeptCopy;
-import io.ngrid.spi.storage.Identity;
-import java.util.regex.Pattern;
-import java.util.function.Consumer;
-import io.ngrid.spi.storage.CorruptionException;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The subdirectories {@code kept-*}, which hold the files that a node had before its refills [D2]. Older releases ignore them. */
 final class KeptDirectories {
@@ -43,7 +43,8 @@ final class KeptDirectories {
         for (int number = 2; disk.exists(group(directory)); number++) { // the same storage can be rolled back twice
             directory = first + "-" + number;
         }
-        disk.delete(Segments.path(NodeGroup.DIRECTORY, Reserve.FILE)); // it has no data, and the new copy needs its space
+        disk.delete(
+                Segments.path(NodeGroup.DIRECTORY, Reserve.FILE)); // it has no data, and the new copy needs its space
         disk.createDirectory(directory);
         StorageFailures.forceDirectory(disk, "");
         IdentityFile.write(disk, directory, identity);
@@ -75,8 +76,11 @@ final class KeptDirectories {
     static void delete(Disk disk, String directory, Consumer<String> onFile) throws IOException {
         List<String> names = list(disk).stream().map(KeptCopy::directory).toList();
         if (!names.contains(directory)) {
-            throw new IllegalArgumentException("nothing was deleted: " + disk.root() + " has no kept files named " + Printable.value(directory)
-                    + (names.isEmpty() ? "; use the node that ngrid:findings names" : "; it has " + String.join(", ", names)));
+            throw new IllegalArgumentException(
+                    "nothing was deleted: " + disk.root() + " has no kept files named " + Printable.value(directory)
+                            + (names.isEmpty()
+                                    ? "; use the node that ngrid:findings names"
+                                    : "; it has " + String.join(", ", names)));
         }
         if (!disk.isLink(directory)) {
             deleteInSteps(disk, group(directory), onFile);

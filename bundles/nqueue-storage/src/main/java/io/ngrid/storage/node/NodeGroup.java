@@ -1,9 +1,5 @@
 package io.ngrid.storage.node;
 
-import org.jspecify.annotations.Nullable;
-import io.ngrid.spi.storage.CheckProgress;
-import io.ngrid.spi.storage.Repairs;
-import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.api.Durability;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -13,12 +9,15 @@ import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.storage.CheckProgress;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.ShortageException;
@@ -43,6 +42,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code group-0} directory, which holds the vote, the log and the checkpoints. */
 public final class NodeGroup implements Group {
@@ -60,7 +60,7 @@ public final class NodeGroup implements Group {
     private final Reserve reserve;
 
     private volatile boolean closed;
-private volatile @Nullable FileCheck metadataDamage;
+    private volatile @Nullable FileCheck metadataDamage;
 
     private NodeGroup(
             Disk disk,
@@ -171,11 +171,21 @@ private volatile @Nullable FileCheck metadataDamage;
     }
 
     @Override
-    public void saveHistories(List<StorageHistories.Known> known) { save(HistoriesFile.NAME, () -> HistoriesFile.write(disk, DIRECTORY, known)); }
+    public void saveHistories(List<StorageHistories.Known> known) {
+        save(HistoriesFile.NAME, () -> HistoriesFile.write(disk, DIRECTORY, known));
+    }
 
- private void save(String name, StorageFailures.Change write) {
- checkpoints.checkFailure();
- try { write.apply(); } catch (IOException e) { throw StorageFailures.unfinished(disk, "write " + name, e); } catch (StorageException e) { checkpoints.stop(e); throw e; } }
+    private void save(String name, StorageFailures.Change write) {
+        checkpoints.checkFailure();
+        try {
+            write.apply();
+        } catch (IOException e) {
+            throw StorageFailures.unfinished(disk, "write " + name, e);
+        } catch (StorageException e) {
+            checkpoints.stop(e);
+            throw e;
+        }
+    }
 
     @Override
     public SavedClock savedClock() {
@@ -183,16 +193,24 @@ private volatile @Nullable FileCheck metadataDamage;
     }
 
     @Override
-    public void saveClock(SavedClock clock) { save(ClockFile.PATH, () -> ClockFile.write(disk, clock)); }
+    public void saveClock(SavedClock clock) {
+        save(ClockFile.PATH, () -> ClockFile.write(disk, clock));
+    }
 
- @Override
- public CheckProgress checkProgress() { return CheckFile.read(disk); }
+    @Override
+    public CheckProgress checkProgress() {
+        return CheckFile.read(disk);
+    }
 
- @Override
- public void saveCheckProgress(CheckProgress progress) { save(CheckFile.PATH, () -> CheckFile.write(disk, progress)); }
+    @Override
+    public void saveCheckProgress(CheckProgress progress) {
+        save(CheckFile.PATH, () -> CheckFile.write(disk, progress));
+    }
 
- @Override
- public Repairs repairs() { return bodies.repairs(); }
+    @Override
+    public Repairs repairs() {
+        return bodies.repairs();
+    }
 
     @Override
     public ChangeLog log() {
@@ -274,39 +292,49 @@ private volatile @Nullable FileCheck metadataDamage;
     }
 
     @Override
-    public StorageReport verify(Consumer<String> onFile) { return verify(true, onFile); }
+    public StorageReport verify(Consumer<String> onFile) {
+        return verify(true, onFile);
+    }
 
- @Override
- public void verifyMetadata(Consumer<String> onFile) { verify(false, onFile); }
+    @Override
+    public void verifyMetadata(Consumer<String> onFile) {
+        verify(false, onFile);
+    }
 
- @Override
- public @Nullable FileCheck metadataDamage() { return metadataDamage; }
+    @Override
+    public @Nullable FileCheck metadataDamage() {
+        return metadataDamage;
+    }
 
- private StorageReport verify(boolean withQueues, Consumer<String> onFile) {
+    private StorageReport verify(boolean withQueues, Consumer<String> onFile) {
         try {
             DirectoryCheck check = new DirectoryCheck(disk, path -> {
                 checkOpen();
                 onFile.accept(path);
             });
-            StorageReport report = check.verifyOnline(log, votes, checkpoints, withQueues).report();
+            StorageReport report =
+                    check.verifyOnline(log, votes, checkpoints, withQueues).report();
             checkOpen(); // a concurrent close invalidates the report
             reportDamage(report);
-return report;
+            return report;
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify " + DIRECTORY, e);
         }
     }
 
     private void reportDamage(StorageReport report) {
- FileCheck other = null;
- for (FileCheck file : report.files()) {
-  boolean damaged = file.verdict() == FileCheck.Verdict.CORRUPT && !file.content().equals(DirectoryCheck.WITH_GAPS);
-  if (damaged && !bodies.repairs().report(file.file(), file.file() + " is corrupt: " + file.note())) { other = file; }
- }
- metadataDamage = other;
- }
+        FileCheck other = null;
+        for (FileCheck file : report.files()) {
+            boolean damaged = file.verdict() == FileCheck.Verdict.CORRUPT
+                    && !file.content().equals(DirectoryCheck.WITH_GAPS);
+            if (damaged && !bodies.repairs().report(file.file(), file.file() + " is corrupt: " + file.note())) {
+                other = file;
+            }
+        }
+        metadataDamage = other;
+    }
 
- @Override
+    @Override
     public Backup backUp(BackupRequest order) {
         try (PinnedSnapshot snapshot = (PinnedSnapshot) checkpoints.pin()) {
             Identity identity = IdentityFile.read(disk);
@@ -314,13 +342,15 @@ return report;
                 throw new IllegalStateException("there is no checkpoint yet");
             }
             long discoveries = repairs().discoveries();
- try { return BackupWriter.write(snapshot, identity, order); } catch (StorageException e) {
-  if (e instanceof CorruptionException || repairs().discoveries() != discoveries) {
-   // The next attempt should not fail at the next damaged file.
-   verify(file -> order.progress().copied(0, snapshot.length()));
-  }
-  throw e;
- }
+            try {
+                return BackupWriter.write(snapshot, identity, order);
+            } catch (StorageException e) {
+                if (e instanceof CorruptionException || repairs().discoveries() != discoveries) {
+                    // The next attempt should not fail at the next damaged file.
+                    verify(file -> order.progress().copied(0, snapshot.length()));
+                }
+                throw e;
+            }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + IdentityFile.NAME, e);
         }

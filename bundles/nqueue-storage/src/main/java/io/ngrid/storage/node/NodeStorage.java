@@ -1,10 +1,5 @@
 package io.ngrid.storage.node;
 
-import io.ngrid.storage.checkpoint.CurrentFile;
-import io.ngrid.storage.log.LogChain;
-import io.ngrid.spi.storage.KeptCopy;
-import io.ngrid.storage.log.LogFiles;
-import java.util.List;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
@@ -13,15 +8,20 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.storage.checkpoint.CurrentFile;
 import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.storage.log.LogChain;
+import io.ngrid.storage.log.LogFiles;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -72,7 +72,10 @@ public final class NodeStorage implements Storage {
     /** A group without a cluster normally remains from an interrupted formation, but it may also have been copied here without its identity. */
     private static void removeOrphanedGroup(Disk disk, Identity identity) throws IOException {
         if (mayHoldData(disk)) {
-            KeptDirectories.moveGroup(disk, new Identity(identity.node(), identity.storage(), UNKNOWN_CLUSTER, identity.start(), identity.level()));
+            KeptDirectories.moveGroup(
+                    disk,
+                    new Identity(
+                            identity.node(), identity.storage(), UNKNOWN_CLUSTER, identity.start(), identity.level()));
         } else {
             Segments.deleteTree(disk, NodeGroup.DIRECTORY);
             StorageFailures.forceDirectory(disk, "");

@@ -71,7 +71,10 @@ final class SavedLayout {
         if (disk.exists(Manifest.NAME)) {
             manifest = attempt(Manifest.NAME, () -> Manifest.read(disk));
         } else {
-            report(Manifest.NAME, "the file is missing: the backup is unfinished or was only partly copied", Scope.PROOF);
+            report(
+                    Manifest.NAME,
+                    "the file is missing: the backup is unfinished or was only partly copied",
+                    Scope.PROOF);
         }
         if (manifest != null) {
             identify(manifest.identity());
@@ -220,7 +223,9 @@ final class SavedLayout {
 
     /** Converts a read error, but throws one that the operator can remedy. */
     static CorruptionException asDamage(String path, IOException e) throws IOException {
-        if (Shortage.of(e) != null || e instanceof AccessDeniedException || Thread.currentThread().isInterrupted()) {
+        if (Shortage.of(e) != null
+                || e instanceof AccessDeniedException
+                || Thread.currentThread().isInterrupted()) {
             throw e;
         }
         return new CorruptionException(path, 0, "it cannot be read: " + e.getMessage());

@@ -62,7 +62,8 @@ final class HeaderInference {
             at = next;
         }
         byBase.keySet().removeIf(base -> base < 0 || foreign.contains(base));
-        // A single record may just have a damaged position. Of the larger groups, only the segment's own can begin with the
+        // A single record may just have a damaged position. Of the larger groups, only the segment's own can begin with
+        // the
         // first record, and it extends at least as far as any group inside its elements.
         return byBase.values().stream()
                 .max(Comparator.<List<StoredRecord>, Boolean>comparing(group -> group.size() > 1)
@@ -91,13 +92,15 @@ final class HeaderInference {
             throws IOException {
         RecordHeader header = record.header();
         if (header.kind() == Records.FOOTER && record.end() <= shape.end()) {
-            long name = bytes.file.view(header.at() + Records.HEADER, Long.BYTES).getLong();
+            long name =
+                    bytes.file.view(header.at() + Records.HEADER, Long.BYTES).getLong();
             long offset = bytes.file.view(record.end() - Long.BYTES, Long.BYTES).getLong();
             long shift = shape.offsetOf(header.at()) - offset;
             return offset > 0 && shift > 0 && (name != first || Long.bitCount(offset ^ (offset + shift)) > 1);
         }
         return header.previousCrc() == 0
-                && SegmentHeader.decode(bytes.file.read(header.at() - SegmentHeader.BYTES, SegmentHeader.BYTES)) != null;
+                && SegmentHeader.decode(bytes.file.read(header.at() - SegmentHeader.BYTES, SegmentHeader.BYTES))
+                        != null;
     }
 
     /**
@@ -120,7 +123,8 @@ final class HeaderInference {
                 return seed;
             }
             // Bodies that are missing read as zeros, which is equal damage if they were equal.
-            if (!record.isSpliced() || IntStream.range(Records.HEADER, content.length).anyMatch(i -> content[i] != 0)) {
+            if (!record.isSpliced()
+                    || IntStream.range(Records.HEADER, content.length).anyMatch(i -> content[i] != 0)) {
                 votes.merge(seed, 1, Integer::sum);
             }
         }

@@ -148,7 +148,11 @@ public final class ListedElements {
                 throw new IOException("interrupted");
             }
             long last = Math.min(lastOfRange, end - 1);
-            sink.lost(next, last, setAside, new CorruptionException(disk.root() + "/" + path, 0, "element " + next + " is missing or damaged"));
+            sink.lost(
+                    next,
+                    last,
+                    setAside,
+                    new CorruptionException(disk.root() + "/" + path, 0, "element " + next + " is missing or damaged"));
             advancePast(last);
         }
     }

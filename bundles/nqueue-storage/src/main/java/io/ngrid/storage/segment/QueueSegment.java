@@ -1,6 +1,5 @@
 package io.ngrid.storage.segment;
 
-import java.util.stream.IntStream;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,7 +133,13 @@ public final class QueueSegment {
     }
 
     /** Stands for a listed segment that cannot be opened. Only the state knows its sequences; see {@link QueueStore#locateUnopened}. */
-    static QueueSegment unopened(SegmentFiles files, String directory, SegmentHeader header, QueueStore.ListedSegment listed, Exception cause) throws IOException {
+    static QueueSegment unopened(
+            SegmentFiles files,
+            String directory,
+            SegmentHeader header,
+            QueueStore.ListedSegment listed,
+            Exception cause)
+            throws IOException {
         String path = Segments.path(directory, listed.name());
         QueueSegment segment = new QueueSegment(path, listed.copy(), files.unavailable(path), header);
         segment.length = listed.length();
@@ -205,14 +211,20 @@ public final class QueueSegment {
                         0,
                         "the segment holds " + segment.count + " elements, but the checkpoint lists " + listed.live());
             }
-            return new Content(segment.count, size - listed.length(), segment.readGaps()); } }
+            return new Content(segment.count, size - listed.length(), segment.readGaps());
+        }
+    }
 
     private List<Long> readGaps() throws IOException {
         List<Long> sequences = new ArrayList<>();
         RecordReader reader = reader(length, WINDOW);
         for (long at = SegmentHeader.BYTES; sequences.size() < gaps; at += reader.size()) {
-            if (!reader.read(at)) { throw corruption(at, "invalid record"); }
-            if (reader.kind() == Records.GAP) { sequences.add(reader.index()); }
+            if (!reader.read(at)) {
+                throw corruption(at, "invalid record");
+            }
+            if (reader.kind() == Records.GAP) {
+                sequences.add(reader.index());
+            }
         }
         return sequences;
     }
@@ -226,24 +238,36 @@ public final class QueueSegment {
      */
     public record Content(long elements, long trailingBytes, List<Long> gaps) {}
 
-    public @Nullable String damage() { return damage; }
-
-    public void markDamaged(String description) { damage = description; }
-
-    /** Describes a failure to read a segment. */
- public static String describe(String path, Exception failure) {
-        return failure instanceof CorruptionException ? String.valueOf(failure.getMessage()) : path + " cannot be read: " + failure.getMessage();
+    public @Nullable String damage() {
+        return damage;
     }
 
-    public long gaps() { return gaps; }
+    public void markDamaged(String description) {
+        damage = description;
+    }
+
+    /** Describes a failure to read a segment. */
+    public static String describe(String path, Exception failure) {
+        return failure instanceof CorruptionException
+                ? String.valueOf(failure.getMessage())
+                : path + " cannot be read: " + failure.getMessage();
+    }
+
+    public long gaps() {
+        return gaps;
+    }
 
     /** Whether it is damaged or has gaps. Only a repair may then replace it. */
-    public boolean needsRepair() { return damage != null || gaps > 0; }
+    public boolean needsRepair() {
+        return damage != null || gaps > 0;
+    }
 
     /** The paths of the files that it has replaced, if those may hold bodies that it lacks. They need not exist. */
     public List<String> originals() {
         String directory = path.substring(0, path.lastIndexOf('/') + 1);
-        return IntStream.range(0, needsRepair() ? copy : 0).mapToObj(earlier -> directory + name(first(), earlier)).toList();
+        return IntStream.range(0, needsRepair() ? copy : 0)
+                .mapToObj(earlier -> directory + name(first(), earlier))
+                .toList();
     }
 
     public String path() {
@@ -476,7 +500,7 @@ public final class QueueSegment {
         in.getLong();
         last = in.getLong();
         count = in.getLong();
-gaps = reader.epoch();
+        gaps = reader.epoch();
         bytes = in.getLong();
         for (long indexEntries = in.getLong(); indexEntries > 0; indexEntries--) {
             offsets.maybeAdd(in.getLong(), in.getLong());
@@ -494,8 +518,9 @@ gaps = reader.epoch();
         long flushed = 0;
         boolean proven = true;
         while (reader.read(at) && reader.previousCrc() == crc && follows(reader)) {
-            if (hasSequence(reader)) { addElement(reader.index(), at, reader.payloadLength());
-gaps += reader.kind() == Records.GAP ? 1 : 0;
+            if (hasSequence(reader)) {
+                addElement(reader.index(), at, reader.payloadLength());
+                gaps += reader.kind() == Records.GAP ? 1 : 0;
             }
             proven = reader.kind() != Records.ELEMENT;
             flushed = reader.flushed();
@@ -535,7 +560,8 @@ gaps += reader.kind() == Records.GAP ? 1 : 0;
     }
 
     private boolean follows(RecordReader record) {
-        return record.kind() == Records.SEAL || (hasSequence(record) && record.index() > last); }
+        return record.kind() == Records.SEAL || (hasSequence(record) && record.index() > last);
+    }
 
     private static boolean hasSequence(RecordReader record) {
         return record.kind() == Records.ELEMENT || record.kind() == Records.GAP;
@@ -559,7 +585,8 @@ gaps += reader.kind() == Records.GAP ? 1 : 0;
             if (!reader.read(at)) {
                 throw corruption(at, "invalid record while seeking element " + sequence);
             }
-            if (hasSequence(reader) && reader.index() >= sequence) { return reader.index() == sequence && reader.kind() == Records.ELEMENT ? reader.payload() : null;
+            if (hasSequence(reader) && reader.index() >= sequence) {
+                return reader.index() == sequence && reader.kind() == Records.ELEMENT ? reader.payload() : null;
             }
             at += reader.size();
         }
@@ -608,7 +635,9 @@ gaps += reader.kind() == Records.GAP ? 1 : 0;
     }
 
     /** Reports an element of which this node has no intact copy, with the offset from which a read seeks it. */
- public CorruptionException damagedElement(long sequence) { return corruption(offsets.floor(sequence, SegmentHeader.BYTES), "element " + sequence + " is damaged"); }
+    public CorruptionException damagedElement(long sequence) {
+        return corruption(offsets.floor(sequence, SegmentHeader.BYTES), "element " + sequence + " is damaged");
+    }
 
     /** Receives the elements of a segment. */
     public interface ElementVisitor {

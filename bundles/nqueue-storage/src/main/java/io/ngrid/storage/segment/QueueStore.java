@@ -1,7 +1,7 @@
 package io.ngrid.storage.segment;
 
-import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.BodyFilter;
+import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.ShortageException;
@@ -160,7 +160,10 @@ public final class QueueStore {
     public void locateUnopened(Checkpoints.LiveBodies live) {
         for (QueueSegment segment : segments()) {
             if (segment.last < segment.first()) {
-                segment.last = live.between(owner, segment.first(), Long.MAX_VALUE).limit(segment.live()).max().orElse(segment.first());
+                segment.last = live.between(owner, segment.first(), Long.MAX_VALUE)
+                        .limit(segment.live())
+                        .max()
+                        .orElse(segment.first());
                 lastSequence = Math.max(lastSequence, segment.last);
             }
         }
@@ -173,13 +176,16 @@ public final class QueueStore {
             nextBase = Math.max(nextBase, current().end());
         }
         // Without the generation, the whole data directory may have been moved, and must be able to return.
- if (!disk.exists(directory) && disk.exists(parent(parent(directory)))) {
-  disk.createDirectory(directory);
-  StorageFailures.forceDirectory(disk, parent(directory));
-  StorageFailures.forceDirectory(disk, parent(parent(directory)));
- } }
+        if (!disk.exists(directory) && disk.exists(parent(parent(directory)))) {
+            disk.createDirectory(directory);
+            StorageFailures.forceDirectory(disk, parent(directory));
+            StorageFailures.forceDirectory(disk, parent(parent(directory)));
+        }
+    }
 
- private static String parent(String path) { return path.substring(0, Math.max(0, path.lastIndexOf('/'))); }
+    private static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
 
     /** The paths of the replaced files that must be kept, because they may hold a body that their successors lack [D6]. */
     public Set<String> neededOriginals() {
@@ -313,7 +319,7 @@ public final class QueueStore {
         boolean failed = false;
         for (String name : disk.list(directory)) {
             String path = Segments.path(directory, name);
-if (!needed.contains(path) && Segments.isNumbered(name)) {
+            if (!needed.contains(path) && Segments.isNumbered(name)) {
                 try {
                     disk.delete(path);
                     deleted = true;

@@ -38,7 +38,7 @@ record RecordHeader(
     }
 
     boolean isPlausible() {
-        return hasKnownKind() && epoch == 0 && hasPlausibleLength();
+        return hasKnownKind() && (epoch == 0 || kind == Records.FOOTER) && hasPlausibleLength();
     }
 
     /** Whether the index is its own sequence. Seals and footers repeat the last one. */

@@ -98,7 +98,8 @@ final class RecordSearch {
                 chain.end = valid.record.end();
                 chain.lastSequence = header.index();
                 chain.count += header.hasSequence() ? 1 : 0;
-                chain.footer = header.kind() == Records.FOOTER && header.length() >= MIN_FOOTER_BYTES ? valid.payload : null;
+                chain.footer =
+                        header.kind() == Records.FOOTER && header.length() >= MIN_FOOTER_BYTES ? valid.payload : null;
                 previous = header;
             }
         }
@@ -167,7 +168,8 @@ final class RecordSearch {
         }
         ByteBuffer record = ByteBuffer.wrap(bytes.file.read(damaged.at(), (int) (end - damaged.at())));
         for (int length = (int) padded; length >= 0 && length > padded - Long.BYTES; length--) {
-            int crc = Checksum.seeded(segment.seed(), record.putInt(Integer.BYTES, length).array());
+            int crc = Checksum.seeded(
+                    segment.seed(), record.putInt(Integer.BYTES, length).array());
             if (crc == damaged.crc() || crc == expectedCrc) {
                 return true;
             }

@@ -157,6 +157,9 @@ public final class SegmentCompactor {
     }
 
     private boolean isMergeable(QueueSegment segment, SparseTest isSparse) throws IOException {
-        return segment.sealed && !segment.corrupt && !segment.needsRepair() && (segment.length <= segmentBytes / 8 || isSparse.test(segment));
+        return segment.sealed
+                && !segment.corrupt
+                && !segment.needsRepair()
+                && (segment.length <= segmentBytes / 8 || isSparse.test(segment));
     }
 }

@@ -1,6 +1,5 @@
 package io.ngrid.storage.segment;
 
-import org.jspecify.annotations.Nullable;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.file.RecordWriter;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Compacts the live elements of consecutive segments into one sealed segment that replaces them. */
 public final class SegmentCopy {
@@ -45,13 +45,21 @@ public final class SegmentCopy {
             LongPredicate isLive)
             throws IOException {
         return write(files, directory, run, number, sink -> {
- for (QueueSegment segment : sources) { segment.forEach(PAGE_BYTES, (sequence, time, body) -> { if (isLive.test(sequence)) { sink.add(sequence, time, body); } }); }
- });
- }
+            for (QueueSegment segment : sources) {
+                segment.forEach(PAGE_BYTES, (sequence, time, body) -> {
+                    if (isLive.test(sequence)) {
+                        sink.add(sequence, time, body);
+                    }
+                });
+            }
+        });
+    }
 
- /** As above, with the given elements. */
- static QueueSegment write(SegmentFiles files, String directory, List<QueueSegment> run, int number, Elements elements) throws IOException {
- Disk disk = files.disk();
+    /** As above, with the given elements. */
+    static QueueSegment write(
+            SegmentFiles files, String directory, List<QueueSegment> run, int number, Elements elements)
+            throws IOException {
+        Disk disk = files.disk();
         QueueSegment first = run.get(0);
         QueueSegment last = run.get(run.size() - 1);
         SegmentHeader header = new SegmentHeader(
@@ -69,13 +77,13 @@ public final class SegmentCopy {
             file.write(new ByteBuffer[] {header.encode()}, 0);
             RecordWriter out = new RecordWriter(
                     ByteBuffer.allocate(BUFFER_BYTES), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
-elements.writeTo((sequence, time, body) -> {
- byte[] payload = body == null ? new byte[0] : body;
- copy.addElement(sequence, out.offset(), payload.length);
- copy.gaps += body == null ? 1 : 0;
- out.add(body == null ? Records.GAP : Records.ELEMENT, 0, sequence, time, header.base(), payload);
-});
-copy.last = last.last;
+            elements.writeTo((sequence, time, body) -> {
+                byte[] payload = body == null ? new byte[0] : body;
+                copy.addElement(sequence, out.offset(), payload.length);
+                copy.gaps += body == null ? 1 : 0;
+                out.add(body == null ? Records.GAP : Records.ELEMENT, 0, sequence, time, header.base(), payload);
+            });
+            copy.last = last.last;
             copy.writeFooter(out, header.base());
             StorageFailures.force(file, temporary);
             if (path.equals(first.path)) {

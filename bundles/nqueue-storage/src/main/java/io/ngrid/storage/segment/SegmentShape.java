@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param end the offset at which the remaining records end
  * @param writtenEnd the offset at which they ended before any truncation, or {@link Long#MAX_VALUE} if that is unknown
  */
-record SegmentShape(@Nullable SegmentHeader header, @Nullable SpliceTable splices, long end, long writtenEnd) {
+record SegmentShape(
+        @Nullable SegmentHeader header, @Nullable SpliceTable splices, long end, long writtenEnd) {
     static SegmentShape of(SegmentBytes bytes, long length) throws IOException {
         TolerantFile file = bytes.file;
         SegmentHeader header = file.header(0, SegmentHeader::decode);

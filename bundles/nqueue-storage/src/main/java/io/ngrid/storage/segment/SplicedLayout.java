@@ -76,8 +76,8 @@ public record SplicedLayout(long logSegment, long logBytes, long length, long ke
 
     static @Nullable SplicedLayout decode(byte[] header) {
         ByteBuffer bytes = ByteBuffer.wrap(header);
-        boolean valid = bytes.getLong() == MAGIC
-                && bytes.getInt(CRC_OFFSET) == Checksum.of(bytes.array(), 0, CRC_OFFSET);
+        boolean valid =
+                bytes.getLong() == MAGIC && bytes.getInt(CRC_OFFSET) == Checksum.of(bytes.array(), 0, CRC_OFFSET);
         return valid
                 ? new SplicedLayout(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong())
                 : null;

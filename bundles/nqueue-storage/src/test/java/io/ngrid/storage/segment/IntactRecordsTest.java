@@ -157,10 +157,17 @@ class IntactRecordsTest {
         for (long listed : new long[] {length, Long.MAX_VALUE}) {
             Map<Long, ByteBuffer> found = new LinkedHashMap<>();
             IntactRecords intact = IntactRecords.scan(
-                    disk, SEGMENT, OWNER, FIRST, listed, (sequence, time, body) -> found.put(sequence, ByteBuffer.wrap(body)));
+                    disk,
+                    SEGMENT,
+                    OWNER,
+                    FIRST,
+                    listed,
+                    (sequence, time, body) -> found.put(sequence, ByteBuffer.wrap(body)));
             assertThat(found.keySet().stream().map(sequence -> sequence - FIRST).toList())
                     .as(damage)
-                    .isEqualTo(expected.keySet().stream().map(sequence -> sequence - FIRST).toList());
+                    .isEqualTo(expected.keySet().stream()
+                            .map(sequence -> sequence - FIRST)
+                            .toList());
             assertThat(found).as(damage).isEqualTo(expected);
             for (long sequence : List.of(elements.firstKey(), elements.lastKey())) {
                 byte[] again = intact.read(sequence);

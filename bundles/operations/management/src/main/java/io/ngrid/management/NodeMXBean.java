@@ -185,7 +185,8 @@ public interface NodeMXBean {
     @Description(value = "Size of the disk of the data directory; -1 if unknown.", unit = "bytes")
     long getDiskTotalBytes();
 
-    @Description("End of the last complete background check of the files, as an ISO 8601 time; empty if there was none.")
+    @Description(
+            "End of the last complete background check of the files, as an ISO 8601 time; empty if there was none.")
     String getLastStorageCheck();
 
     @Description("Damaged elements that this node has received from its peers since it started.")
@@ -285,7 +286,8 @@ public interface NodeMXBean {
             @Description("Empty for a dry run; 'yes-lose-what-only-missing-nodes-have' to recover.")
                     String confirmation);
 
-    @Description("WARNING: can lose data. Deletes files that this node has kept from before a refill, which may be the last copy of some data.")
+    @Description(
+            "WARNING: can lose data. Deletes files that this node has kept from before a refill, which may be the last copy of some data.")
     String deleteKeptFiles(@Description("The subdirectory that the finding files-kept names.") String directory);
 
     @Description("Progress of the running restore or import operation; empty if none is running.")

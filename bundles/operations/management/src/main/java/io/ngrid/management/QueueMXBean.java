@@ -227,8 +227,12 @@ public interface QueueMXBean {
     @Description("WARNING: loses data. Deletes one element in any state.")
     String deleteElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
 
-    @Description("WARNING: loses data. Deletes all elements and dead letters of which no reachable member has an intact copy.")
-    String deleteDamagedElements(@Description("Their number. Any other value deletes nothing, and reports the number and the members that could not be asked.") long count);
+    @Description(
+            "WARNING: loses data. Deletes all elements and dead letters of which no reachable member has an intact copy.")
+    String deleteDamagedElements(
+            @Description(
+                            "Their number. Any other value deletes nothing, and reports the number and the members that could not be asked.")
+                    long count);
 
     @Description(
             value = "Shows who changed the queue or its elements, from the cluster's retained events, newest first.",

@@ -1,12 +1,12 @@
 package io.ngrid.metrics;
 
-import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
@@ -118,12 +118,28 @@ final class NodeMetrics {
     }
 
     private static void integrity(Integrity integrity, Families out) {
-        out.gauge("storage_check_timestamp_seconds", "End of the last complete background check of this node's files; 0 if there was none.", integrity.lastCheckMillis() / 1e3);
-        out.counter("storage_repaired_elements", "Damaged elements that this node has received from its peers since it started.", integrity.repairedElements());
-        out.counter("storage_repaired_files", "Damaged queue files that this node has rewritten since it started.", integrity.repairedFiles());
-        out.gauge("storage_damaged_files", "Damaged queue files that this node still has to rewrite.", integrity.damagedFiles());
-        out.gauge("storage_missing_elements", "Queued elements that this node cannot read.", integrity.missingElements());
-        out.gauge("storage_lost_elements", "Elements of which no reachable member has an intact copy; 0 unless this node leads.", integrity.lostElements());
+        out.gauge(
+                "storage_check_timestamp_seconds",
+                "End of the last complete background check of this node's files; 0 if there was none.",
+                integrity.lastCheckMillis() / 1e3);
+        out.counter(
+                "storage_repaired_elements",
+                "Damaged elements that this node has received from its peers since it started.",
+                integrity.repairedElements());
+        out.counter(
+                "storage_repaired_files",
+                "Damaged queue files that this node has rewritten since it started.",
+                integrity.repairedFiles());
+        out.gauge(
+                "storage_damaged_files",
+                "Damaged queue files that this node still has to rewrite.",
+                integrity.damagedFiles());
+        out.gauge(
+                "storage_missing_elements", "Queued elements that this node cannot read.", integrity.missingElements());
+        out.gauge(
+                "storage_lost_elements",
+                "Elements of which no reachable member has an intact copy; 0 unless this node leads.",
+                integrity.lostElements());
     }
 
     /** The gateways share the node's metric, so that an alert on it covers every port. */

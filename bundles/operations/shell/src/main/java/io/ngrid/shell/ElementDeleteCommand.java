@@ -21,8 +21,10 @@ public final class ElementDeleteCommand extends ConfirmedCommand {
     void run(Output out) {
         DamagedElements damaged = queues().damagedElement(queue, sequence).orElse(null);
         if (damaged != null) {
-            confirm("Delete the damaged element " + sequence + " of queue " + queue + " (" + damaged.remark() + ")",
-                    () -> out.note(queues().deleteElement(queue, sequence).text()), out);
+            confirm(
+                    "Delete the damaged element " + sequence + " of queue " + queue + " (" + damaged.remark() + ")",
+                    () -> out.note(queues().deleteElement(queue, sequence).text()),
+                    out);
             return;
         }
         String state = Formats.word(queues().element(queue, sequence).state());

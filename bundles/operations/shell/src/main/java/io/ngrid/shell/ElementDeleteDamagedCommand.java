@@ -1,13 +1,16 @@
 package io.ngrid.shell;
 
-import org.apache.karaf.shell.api.action.Argument;
 import io.ngrid.spi.admin.DamagedElements;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.apache.karaf.shell.api.action.Command;
 
 @Service
-@Command(scope = "ngrid", name = "element-delete-damaged", description = "Deletes all elements of a queue that have no intact copy")
+@Command(
+        scope = "ngrid",
+        name = "element-delete-damaged",
+        description = "Deletes all elements of a queue that have no intact copy")
 public final class ElementDeleteDamagedCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNameCompleter.class)
@@ -17,7 +20,11 @@ public final class ElementDeleteDamagedCommand extends ConfirmedCommand {
     @Override
     void run(Output out) {
         DamagedElements damaged = queues().damagedElements(queue);
-        confirm("Delete the " + damaged.countText() + " of queue " + queue + (damaged.count() == 0 ? "" : " (" + damaged.remark() + ")"),
-                () -> out.note(queues().deleteDamagedElements(queue, damaged.count()).text()), out);
+        confirm(
+                "Delete the " + damaged.countText() + " of queue " + queue
+                        + (damaged.count() == 0 ? "" : " (" + damaged.remark() + ")"),
+                () -> out.note(
+                        queues().deleteDamagedElements(queue, damaged.count()).text()),
+                out);
     }
 }

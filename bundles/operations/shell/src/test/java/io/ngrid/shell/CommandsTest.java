@@ -1,7 +1,5 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.admin.DamagedElements;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +17,7 @@ import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.GatewaySummary;
@@ -35,6 +34,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.ByteArrayOutputStream;
@@ -480,13 +480,17 @@ class CommandsTest {
         run(new ElementDeleteDamagedCommand(), "queue", ORDERS, "session", yes);
 
         assertThat(prompts).hasSize(2).allMatch(prompt -> prompt.contains("node-2 could not be asked"));
-        assertThat(calls).contains(" deleteElement[orders, 5]", " deleteDamagedElements[orders, 1]").doesNotContain(" element[orders, 5]");
+        assertThat(calls)
+                .contains(" deleteElement[orders, 5]", " deleteDamagedElements[orders, 1]")
+                .doesNotContain(" element[orders, 5]");
     }
 
     @Test
     void describesChecksAndRepairs() {
-        assertThat(NodeStatsCommand.describe("node-1", new Integrity(1_500, 2, 1, 3, "", 4, 0, List.of(), List.of(), "")))
-                .isEqualTo("Files of node-1: last complete check 1970-01-01T00:00:01Z; repaired 2 elements and 1 file; still damaged: 4 elements and 3 files");
+        assertThat(NodeStatsCommand.describe(
+                        "node-1", new Integrity(1_500, 2, 1, 3, "", 4, 0, List.of(), List.of(), "")))
+                .isEqualTo(
+                        "Files of node-1: last complete check 1970-01-01T00:00:01Z; repaired 2 elements and 1 file; still damaged: 4 elements and 3 files");
     }
 
     @Test

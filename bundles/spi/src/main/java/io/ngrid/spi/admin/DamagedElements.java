@@ -1,7 +1,7 @@
 package io.ngrid.spi.admin;
 
-import java.util.List;
 import io.ngrid.spi.Units;
+import java.util.List;
 
 /**
  * Elements of which no reachable member has an intact copy.

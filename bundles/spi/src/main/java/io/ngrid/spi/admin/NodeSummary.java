@@ -1,7 +1,7 @@
 package io.ngrid.spi.admin;
 
-import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
 
@@ -38,10 +38,52 @@ public record NodeSummary(
         long diskTotalBytes,
         long certificateExpiryMillis,
         int consumers,
-        long unreachableMillis, Integrity integrity) {
+        long unreachableMillis,
+        Integrity integrity) {
 
     /** Creates the summary of a node that reports no integrity. */
-    public NodeSummary(String node, boolean local, String address, String state, String reason, boolean leader, MemberRole role, String version, long lagEntries, DiskHealth disk, long reportAgeMillis, Latency writes, Latency reads, Latency fsyncs, Latency acks, long diskFreeBytes, long diskTotalBytes, long certificateExpiryMillis, int consumers, long unreachableMillis) {
-        this(node, local, address, state, reason, leader, role, version, lagEntries, disk, reportAgeMillis, writes, reads, fsyncs, acks, diskFreeBytes, diskTotalBytes, certificateExpiryMillis, consumers, unreachableMillis, Integrity.NONE);
+    public NodeSummary(
+            String node,
+            boolean local,
+            String address,
+            String state,
+            String reason,
+            boolean leader,
+            MemberRole role,
+            String version,
+            long lagEntries,
+            DiskHealth disk,
+            long reportAgeMillis,
+            Latency writes,
+            Latency reads,
+            Latency fsyncs,
+            Latency acks,
+            long diskFreeBytes,
+            long diskTotalBytes,
+            long certificateExpiryMillis,
+            int consumers,
+            long unreachableMillis) {
+        this(
+                node,
+                local,
+                address,
+                state,
+                reason,
+                leader,
+                role,
+                version,
+                lagEntries,
+                disk,
+                reportAgeMillis,
+                writes,
+                reads,
+                fsyncs,
+                acks,
+                diskFreeBytes,
+                diskTotalBytes,
+                certificateExpiryMillis,
+                consumers,
+                unreachableMillis,
+                Integrity.NONE);
     }
 }

@@ -101,7 +101,11 @@ public final class Operations {
             new Operation(MANAGER, as("element-deliver"), as("Queue.deliverElement"), as("POST element/deliver")),
             new Operation(MANAGER, as("element-move"), as("Queue.moveElement"), as("POST element/move")),
             new Operation(MANAGER, as("element-delete"), as("Queue.deleteElement"), as("POST element/delete")),
-            new Operation(MANAGER, as("element-delete-damaged"), as("Queue.deleteDamagedElements"), as("POST element/delete-damaged")),
+            new Operation(
+                    MANAGER,
+                    as("element-delete-damaged"),
+                    as("Queue.deleteDamagedElements"),
+                    as("POST element/delete-damaged")),
             // Searches
             new Operation(
                     VIEWER,

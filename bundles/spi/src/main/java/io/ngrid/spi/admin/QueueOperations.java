@@ -1,6 +1,5 @@
 package io.ngrid.spi.admin;
 
-import java.util.Optional;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferResult;
@@ -8,6 +7,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,8 @@ import java.util.List;
  * @param bodies those that it could read
  * @since 1.10
  */
-public record BodyResponse(long number, long queue, long appliedIndex, long examined, List<Body> bodies) implements Message {
+public record BodyResponse(long number, long queue, long appliedIndex, long examined, List<Body> bodies)
+        implements Message {
 
     /** The body of a sequence. */
     @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -1,8 +1,8 @@
 package io.ngrid.spi.storage;
 
-import java.util.Map;
 import io.ngrid.spi.LogPosition;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A completed backup.

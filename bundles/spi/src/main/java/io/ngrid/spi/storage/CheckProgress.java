@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param position the last file that the current pass has read; null between passes
  * @since 1.10
  */
-public record CheckProgress(long startedMillis, long completedMillis, @Nullable Position position) {
+public record CheckProgress(
+        long startedMillis, long completedMillis, @Nullable Position position) {
 
     /** No pass has started. */
     public static final CheckProgress NONE = new CheckProgress(0, 0, null);

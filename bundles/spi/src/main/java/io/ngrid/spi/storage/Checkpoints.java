@@ -1,11 +1,11 @@
 package io.ngrid.spi.storage;
 
-import java.util.stream.LongStream;
 import io.ngrid.spi.StorageId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkpoints of the state. {@code CURRENT} names the active one. After startup, checkpoint thread only. */

@@ -1,9 +1,9 @@
 package io.ngrid.spi.storage;
 
-import org.jspecify.annotations.Nullable;
 import io.ngrid.spi.message.StorageHistories;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A node's persistent state for one replicated log: the vote, the log, checkpoints and element bodies. */
 public interface Group extends AutoCloseable {
@@ -80,7 +80,8 @@ public interface Group extends AutoCloseable {
     void verifyMetadata(Consumer<String> reading);
 
     /** The damage that the latest verification has found outside the files of queues, or null. Thread-safe. */
-    @Nullable FileCheck metadataDamage();
+    @Nullable
+    FileCheck metadataDamage();
 
     /**
      * Disk space [D3].

@@ -1,9 +1,9 @@
 package io.ngrid.spi.storage;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.LongFunction;
 import java.util.Map;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot being received [C1]. It is kept apart from the active state, and nothing depends on it before

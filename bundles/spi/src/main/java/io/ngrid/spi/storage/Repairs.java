@@ -18,7 +18,7 @@ public interface Repairs {
      * @param damage describes the damage; empty if the file only has gaps
      * @param suppliedBytes the size of its supplied bodies in memory
      */
- record DamagedFile(String path, long queue, String damage, long suppliedBytes) {}
+    record DamagedFile(String path, long queue, String damage, long suppliedBytes) {}
 
     /** Determines the elements of the files that could not be opened, from the checkpoint's state. It must precede any use of the bodies. */
     void opened(Checkpoints.LiveBodies live);

@@ -1,8 +1,8 @@
 package io.ngrid.spi.storage;
 
-import java.util.List;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A node's open and locked data directory. Called by one thread; its components document their own threading rules. */

@@ -18,7 +18,8 @@ public record StorageReport(List<FileCheck> files) {
                     + " start this node on an older copy, which lacks its later votes and acknowledgements.";
 
     /** Advice on corruption in either case. */
-    public static final String WAYS_OUT = "Do not delete the directory: it may have the last copy of some data. " + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
+    public static final String WAYS_OUT = "Do not delete the directory: it may have the last copy of some data. "
+            + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
 
     /** Copies the list. */
     public StorageReport {

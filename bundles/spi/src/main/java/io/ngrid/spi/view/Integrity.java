@@ -14,7 +14,7 @@ import java.util.List;
  * @param lostElements on the leader, the number of elements of which no reachable member has an intact copy. From feature level 13,
  *     they are set aside
  * @param lost the first {@value #MAX_LISTED} of those elements
- * @param unasked on the leader, the members that could not be asked for them
+ * @param unasked on the leader, the voters that could not be asked for them
  * @param unrepairable describes damage to the log, the vote or the checkpoint, with which the node keeps serving because the cluster
  *     needs it; empty if there is none
  * @since 1.10

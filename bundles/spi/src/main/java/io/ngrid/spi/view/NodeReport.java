@@ -42,7 +42,9 @@ public record NodeReport(
         List<SetupProblem> problems,
         String policies,
         long upgradeMillis,
-        Impairments impairments, Integrity integrity, List<KeptFiles> keptFiles) {
+        Impairments impairments,
+        Integrity integrity,
+        List<KeptFiles> keptFiles) {
     /** The voters support no higher feature level, or the node does not report it. */
     public static final long NO_UPGRADE = -1;
 
@@ -50,8 +52,46 @@ public record NodeReport(
     public static final int MAX_CONSUMERS = 10_000;
 
     /** Creates a report without damage. */
-    public NodeReport(String node, long ageMillis, NodeState state, String reason, Latency writes, Latency reads, Latency fsyncs, Map<String, Latency> acks, long lagEntries, long diskFreeBytes, long diskTotalBytes, long certificateExpiryMillis, List<ConsumerReport> consumers, List<OverdueSingleton> overdueSingletons, List<SetupProblem> problems, String policies, long upgradeMillis, Impairments impairments) {
-        this(node, ageMillis, state, reason, writes, reads, fsyncs, acks, lagEntries, diskFreeBytes, diskTotalBytes, certificateExpiryMillis, consumers, overdueSingletons, problems, policies, upgradeMillis, impairments, Integrity.NONE, List.of());
+    public NodeReport(
+            String node,
+            long ageMillis,
+            NodeState state,
+            String reason,
+            Latency writes,
+            Latency reads,
+            Latency fsyncs,
+            Map<String, Latency> acks,
+            long lagEntries,
+            long diskFreeBytes,
+            long diskTotalBytes,
+            long certificateExpiryMillis,
+            List<ConsumerReport> consumers,
+            List<OverdueSingleton> overdueSingletons,
+            List<SetupProblem> problems,
+            String policies,
+            long upgradeMillis,
+            Impairments impairments) {
+        this(
+                node,
+                ageMillis,
+                state,
+                reason,
+                writes,
+                reads,
+                fsyncs,
+                acks,
+                lagEntries,
+                diskFreeBytes,
+                diskTotalBytes,
+                certificateExpiryMillis,
+                consumers,
+                overdueSingletons,
+                problems,
+                policies,
+                upgradeMillis,
+                impairments,
+                Integrity.NONE,
+                List.of());
     }
 
     /** Creates a report without impairments. */
@@ -255,6 +295,8 @@ public record NodeReport(
                 problems,
                 policies,
                 upgradeMillis,
-                impairments, integrity, keptFiles);
+                impairments,
+                integrity,
+                keptFiles);
     }
 }

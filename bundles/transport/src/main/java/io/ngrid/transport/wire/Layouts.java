@@ -1,8 +1,8 @@
 package io.ngrid.transport.wire;
 
-import io.ngrid.spi.message.BodyResponse;
-import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.ClockReport;
@@ -159,14 +159,31 @@ final class Layouts {
                                 .u8(value.outcome().code()),
                         in -> new SnapshotAck(
                                 in.epoch(), in.position(), in.number(), in.code(SnapshotAck.Outcome::of))));
-        add(FrameType.BODY_REQUEST, BodyRequest.class, new SimpleLayout<>(
- (value, out) -> out.varint(value.number()).varint(value.queue()).list(value.sequences(), out::varint),
- in -> new BodyRequest(in.number(), in.number(), in.list(1, in::number))));
-add(FrameType.BODY_RESPONSE, BodyResponse.class, new SimpleLayout<>(
- (value, out) -> out.varint(value.number()).varint(value.queue()).varint(value.appliedIndex()).varint(value.examined())
-    .list(value.bodies(), body -> out.varint(body.sequence()).bytes(body.bytes())),
- in -> new BodyResponse(in.number(), in.number(), in.number(), in.number(), in.list(2, () -> new BodyResponse.Body(in.number(), in.bytes())))));
-add(
+        add(
+                FrameType.BODY_REQUEST,
+                BodyRequest.class,
+                new SimpleLayout<>(
+                        (value, out) ->
+                                out.varint(value.number()).varint(value.queue()).list(value.sequences(), out::varint),
+                        in -> new BodyRequest(in.number(), in.number(), in.list(1, in::number))));
+        add(
+                FrameType.BODY_RESPONSE,
+                BodyResponse.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.varint(value.number())
+                                .varint(value.queue())
+                                .varint(value.appliedIndex())
+                                .varint(value.examined())
+                                .list(
+                                        value.bodies(),
+                                        body -> out.varint(body.sequence()).bytes(body.bytes())),
+                        in -> new BodyResponse(
+                                in.number(),
+                                in.number(),
+                                in.number(),
+                                in.number(),
+                                in.list(2, () -> new BodyResponse.Body(in.number(), in.bytes())))));
+        add(
                 FrameType.CLIENT_REQUEST,
                 ClientRequest.class,
                 new SimpleLayout<>(

@@ -182,7 +182,7 @@ public final class ActionCodec {
             case DELIVER_ELEMENT -> new ElementAction.DeliverNow(in.string(), in.varint());
             case MOVE_ELEMENT -> new ElementAction.Move(in.string(), in.varint(), in.varint(), in.string(), in.bytes());
             case RETURN_DAMAGED -> new ElementAction.ReturnDamaged(in.string(), in.sequences());
-case BULK -> ElementAction.Bulk.read(in);
+            case BULK -> ElementAction.Bulk.read(in);
             case PAUSE -> new ElementAction.Pause(in.string(), in.bool());
             case PUT_WITH_TTL -> putWithTtl(in);
             case PUT_WITH_EXPIRY ->

@@ -77,8 +77,12 @@ public final class CommandCodec {
         } else if (command instanceof Command.DropElements drop) {
             out.u8(DROP_ELEMENTS);
             out.string(drop.queue());
-} else if (command instanceof Command.MarkDamaged mark) {
-out.u8(MARK_DAMAGED); out.string(mark.queue()); out.varint(mark.created()); out.longs(mark.sequences()); out.bool(mark.damaged());
+        } else if (command instanceof Command.MarkDamaged mark) {
+            out.u8(MARK_DAMAGED);
+            out.string(mark.queue());
+            out.varint(mark.created());
+            out.longs(mark.sequences());
+            out.bool(mark.damaged());
         } else {
             throw new IllegalStateException("no encoding for " + command.getClass());
         }
@@ -112,8 +116,9 @@ out.u8(MARK_DAMAGED); out.string(mark.queue()); out.varint(mark.created()); out.
             throw new IllegalArgumentException(
                     "a shared batch needs feature level " + FeatureLevel.SHARED_BATCHES + ", the cluster has " + level);
         } else if (command instanceof Command.MarkDamaged && level < FeatureLevel.DAMAGED_ELEMENTS) {
-throw new IllegalArgumentException("damaged elements need feature level " + FeatureLevel.DAMAGED_ELEMENTS + ", the cluster has " + level);
-} else if (command instanceof Command.DropElements && level < FeatureLevel.TOPICS) {
+            throw new IllegalArgumentException("damaged elements need feature level " + FeatureLevel.DAMAGED_ELEMENTS
+                    + ", the cluster has " + level);
+        } else if (command instanceof Command.DropElements && level < FeatureLevel.TOPICS) {
             throw new IllegalArgumentException(
                     "temporary queues need feature level " + FeatureLevel.TOPICS + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch) {
@@ -193,7 +198,7 @@ throw new IllegalArgumentException("damaged elements need feature level " + Feat
             case CLOSE_SESSION -> new Command.CloseSession(in.uuid());
             case DROP_ELEMENTS -> new Command.DropElements(in.string());
             case MARK_DAMAGED -> new Command.MarkDamaged(in.string(), in.varint(), in.sequences(), in.bool());
-case EXECUTE ->
+            case EXECUTE ->
                 new Command.Execute(
                         in.uuid(), in.sequence(), in.sequence(), in.sequences(), in.sequences(), ActionCodec.read(in));
             case BATCH, SHARED_BATCH ->

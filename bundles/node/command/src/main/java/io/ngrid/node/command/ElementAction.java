@@ -275,16 +275,25 @@ public sealed interface ElementAction extends Action {
      */
     record ReturnDamaged(String queue, List<Long> sequences) implements ElementAction {
         @Override
-        public long bytes() { return 0; }
+        public long bytes() {
+            return 0;
+        }
 
         @Override
-        public Opcode opcode() { return Opcode.RETURN_DAMAGED; }
+        public Opcode opcode() {
+            return Opcode.RETURN_DAMAGED;
+        }
 
         @Override
-        public Footprint footprint(StateView state) { return Footprint.NONE; }
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
 
         @Override
-        public void encodeFields(ByteWriter out) { out.string(queue); out.longs(sequences); }
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.longs(sequences);
+        }
 
         @Override
         public Result execute(Executor executor) {

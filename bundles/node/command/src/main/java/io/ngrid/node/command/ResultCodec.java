@@ -30,7 +30,7 @@ public final class ResultCodec {
             out.u8(polled.orderingKeys().isEmpty() ? POLLED : POLLED_WITH_KEYS);
             out.varint(polled.queue());
             out.longs(polled.sequences());
- polled.orderingKeys().forEach(out::fixed);
+            polled.orderingKeys().forEach(out::fixed);
         } else if (result instanceof Result.Previous previous) {
             out.u8(PREVIOUS);
             out.bool(previous.done());
@@ -95,11 +95,11 @@ public final class ResultCodec {
             case FLAG -> new Result.Flag(in.bool());
             case POLLED -> new Result.Polled(in.varint(), in.longs());
             case POLLED_WITH_KEYS -> {
- long queue = in.varint();
- List<Long> sequences = in.longs();
- yield new Result.Polled(queue, sequences, in.list(sequences.size(), ByteReader::fixed));
- }
- case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
+                long queue = in.varint();
+                List<Long> sequences = in.longs();
+                yield new Result.Polled(queue, sequences, in.list(sequences.size(), ByteReader::fixed));
+            }
+            case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
             case MAP_CREATED -> new Result.MapCreated(in.integer());
             case RECEIVED -> received(in);
             case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());

@@ -192,7 +192,7 @@ public final class ClientCodec {
                         in.varint(), AnswerCodec.read(in), in.arrays(), in.remaining() > 0 ? in.varint() : 0);
             case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in), in.string());
             case UNREADABLE -> new Response.Unreadable(in.uuid(), in.varint(), in.sequences());
-case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
+            case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
             case WAKE -> new Response.Wake(in.string(), in.bool(), in.varint());
             case RESULTS -> new Response.Results(in.uuid(), in.varint(), in.list(in.varint(), ClientCodec::resultRun));
             default -> throw new IllegalArgumentException("unknown client response code " + code);
@@ -222,8 +222,9 @@ case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays()
             writeHeader(out, PART, part.session(), part.sequence());
             out.varint(part.from());
             out.arrays(part.bodies());
-} else if (response instanceof Response.Unreadable unreadable) {
-writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence()); out.longs(unreadable.elements());
+        } else if (response instanceof Response.Unreadable unreadable) {
+            writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence());
+            out.longs(unreadable.elements());
         } else if (response instanceof Response.Wake wake) {
             out.u8(WAKE);
             out.string(wake.queue());

@@ -1,11 +1,11 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.node.state.GridState;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
 import io.ngrid.node.state.queue.QueueState;
-import java.util.List;
 import io.ngrid.spi.storage.Backup;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Names the elements that a new backup lacks [D6]. */
 final class BackupGaps {
@@ -28,6 +28,9 @@ final class BackupGaps {
                 }
             }
         }
-        return count == 0 ? "" : (count == 1 ? "the damaged element " : "the damaged elements ") + String.join(", ", named) + (count > MAX_NAMED ? " and " + (count - MAX_NAMED) + " more" : "") + " (see ngrid:findings)";
+        return count == 0
+                ? ""
+                : (count == 1 ? "the damaged element " : "the damaged elements ") + String.join(", ", named)
+                        + (count > MAX_NAMED ? " and " + (count - MAX_NAMED) + " more" : "") + " (see ngrid:findings)";
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.node.backup;
 
-import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.storage.StorageException;
-import io.ngrid.spi.storage.Repairs;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.Names;
 import io.ngrid.api.NodeState;
@@ -22,7 +19,10 @@ import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Checkpoints;
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.Selection;
@@ -52,11 +52,10 @@ import org.slf4j.LoggerFactory;
 public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final long POLL_MILLIS = 500;
-private static final int MAX_ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
-/** How long a backup waits for a repair that makes no progress. */
-private static final long REPAIR_TIMEOUT_NANOS = 60_000_000_000L;
-
+    /** How long a backup waits for a repair that makes no progress. */
+    private static final long REPAIR_TIMEOUT_NANOS = 60_000_000_000L;
 
     /** Maximum pause between checks for cancellation. */
     private static final long PAUSE_NANOS = 50_000_000L;
@@ -99,60 +98,78 @@ private static final long REPAIR_TIMEOUT_NANOS = 60_000_000_000L;
         long startNanos = System.nanoTime();
         ProgressReporter progress = new ProgressReporter(listener);
         awaitCheckpoint(acknowledgedIndex(), progress);
- Backup backup = copyAfterRepairs(target, spare, progress);
- long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
+        Backup backup = copyAfterRepairs(target, spare, progress);
+        long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
         LOG.info(
                 "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
         String gaps = BackupGaps.describe(backup, engine.state());
- return (gaps.isEmpty() ? target + " holds everything" : "INCOMPLETE: " + target + " lacks " + gaps + ". It holds everything else") + " up to entry " + backup.position().epoch() + ":"
+        return (gaps.isEmpty()
+                        ? target + " holds everything"
+                        : "INCOMPLETE: " + target + " lacks " + gaps + ". It holds everything else")
+                + " up to entry " + backup.position().epoch() + ":"
                 + backup.position().index() + ": " + String.join(", ", backup.content()) + "; " + backup.bytes()
                 + " bytes in " + seconds + " s";
     }
 
     /** A copy that finds damage starts its repair, and is repeated afterwards [D6]. */
- private Backup copyAfterRepairs(Path target, long spare, ProgressReporter progress) {
-  for (int attempt = 1; ; attempt++) {
-   Repairs repairs = awaitRepairs(progress);
-   long discoveries = repairs.discoveries();
-   try {
-    return copy(target, spare, progress);
-   } catch (StorageException e) {
-    if (repairs.discoveries() == discoveries || attempt == MAX_ATTEMPTS) { throw e; }
-    progress.report("found damaged files, and will start again after their repair");
-   }
-  }
- }
+    private Backup copyAfterRepairs(Path target, long spare, ProgressReporter progress) {
+        for (int attempt = 1; ; attempt++) {
+            Repairs repairs = awaitRepairs(progress);
+            long discoveries = repairs.discoveries();
+            try {
+                return copy(target, spare, progress);
+            } catch (StorageException e) {
+                if (repairs.discoveries() == discoveries || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+                progress.report("found damaged files, and will start again after their repair");
+            }
+        }
+    }
 
- private Repairs awaitRepairs(ProgressReporter progress) {
-  Integrity before = engine.integrity();
-  for (long deadline = System.nanoTime() + REPAIR_TIMEOUT_NANOS; deadline - System.nanoTime() > 0; ) {
-   Repairs repairs = get(engine.operations().repairs());
-   long pending = repairs.pendingFiles();
-   if (pending == 0) { return repairs; }
-   if (engine.integrity().repairedElements() != before.repairedElements() || engine.integrity().damagedFiles() != before.damagedFiles()) {
-    before = engine.integrity();
-    deadline = System.nanoTime() + REPAIR_TIMEOUT_NANOS;
-   }
-   progress.reportIfDue(() -> "waiting for the repair of " + pending + " files");
-   LockSupport.parkNanos(PAUSE_NANOS);
-  }
-  throw new IllegalStateException("this node cannot repair its damaged files now; nothing was written. See ngrid:findings, or take the backup on another node. " + before.firstDamage());
- }
+    private Repairs awaitRepairs(ProgressReporter progress) {
+        Integrity before = engine.integrity();
+        for (long deadline = System.nanoTime() + REPAIR_TIMEOUT_NANOS; deadline - System.nanoTime() > 0; ) {
+            Repairs repairs = get(engine.operations().repairs());
+            long pending = repairs.pendingFiles();
+            if (pending == 0) {
+                return repairs;
+            }
+            if (engine.integrity().repairedElements() != before.repairedElements()
+                    || engine.integrity().damagedFiles() != before.damagedFiles()) {
+                before = engine.integrity();
+                deadline = System.nanoTime() + REPAIR_TIMEOUT_NANOS;
+            }
+            progress.reportIfDue(() -> "waiting for the repair of " + pending + " files");
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        throw new IllegalStateException(
+                "this node cannot repair its damaged files now; nothing was written. See ngrid:findings, or take the backup on another node. "
+                        + before.firstDamage());
+    }
 
- private Backup copy(Path target, long spare, ProgressReporter progress) {
-  long logTime = get(engine.operations().logTime());
-  CopyState copy = new CopyState();
-  CompletableFuture<Backup> written = engine.operations().copy((group, step) -> group.backUp(new BackupRequest(target, spare, config.cluster(), Instant.now().truncatedTo(ChronoUnit.SECONDS), logTime, Backups::describe, throttle(copy, step))));
-  try {
-   return await(written, copy, progress);
-  } finally {
-   // If the progress consumer has thrown, the copy is still running. Cancelling it deletes its files.
-   copy.cancelled = true;
-   written.handle((done, error) -> true).join();
-  }
- }
+    private Backup copy(Path target, long spare, ProgressReporter progress) {
+        long logTime = get(engine.operations().logTime());
+        CopyState copy = new CopyState();
+        CompletableFuture<Backup> written = engine.operations()
+                .copy((group, step) -> group.backUp(new BackupRequest(
+                        target,
+                        spare,
+                        config.cluster(),
+                        Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                        logTime,
+                        Backups::describe,
+                        throttle(copy, step))));
+        try {
+            return await(written, copy, progress);
+        } finally {
+            // If the progress consumer has thrown, the copy is still running. Cancelling it deletes its files.
+            copy.cancelled = true;
+            written.handle((done, error) -> true).join();
+        }
+    }
 
- private long spareBytes(Path target) {
+    private long spareBytes(Path target) {
         Path parent = target.getParent();
         if (parent == null || Files.exists(target)) {
             throw new IllegalArgumentException(target + " already exists: specify a new directory");

@@ -65,7 +65,9 @@ public final class ClusterBootstrap {
                 bodies.put(queue.created(), sink -> grid.bodies(queue.created(), sink));
             }
             if (queue.totalSize() > 0 && queue.nextReason() > 1) {
-                bodies.put(queue.reasonsKey(), sink -> grid.reasons(queue.created(), SavedReasons.replacingLost(sink, cause -> {})));
+                bodies.put(
+                        queue.reasonsKey(),
+                        sink -> grid.reasons(queue.created(), SavedReasons.replacingLost(sink, cause -> {})));
             }
         }
         storage.create(

@@ -117,7 +117,8 @@ final class Losses {
                     + ranges().mapToLong(range -> range.last - range.first + 1).sum()
                     + ranges().limit(SUMMARY_RANGES)
                             .map(Range::sequences)
-                            .collect(Collectors.joining("; ", " (", ranges().count() > SUMMARY_RANGES ? "; ...)" : ")")));
+                            .collect(Collectors.joining(
+                                    "; ", " (", ranges().count() > SUMMARY_RANGES ? "; ...)" : ")")));
         }
         if (!reasons.isEmpty()) {
             parts.add("lost reasons and last errors: "

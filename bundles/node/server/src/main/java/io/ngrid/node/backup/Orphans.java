@@ -54,7 +54,9 @@ final class Orphans {
     void add(LogEntry entry) {
         Command command;
         try {
-            command = entry.kind() == EntryKind.COMMAND ? CommandCodec.decode(entry.payload(), FeatureLevel.LATEST) : null;
+            command = entry.kind() == EntryKind.COMMAND
+                    ? CommandCodec.decode(entry.payload(), FeatureLevel.LATEST)
+                    : null;
         } catch (IllegalArgumentException e) {
             return; // the state machine has rejected it too
         }

@@ -127,7 +127,9 @@ public final class Recovery {
             String givenUp = GIVEN_UP + "/" + old.cluster();
             validate(disk, request, grid.last(), givenUp);
             Losses losses = grid.removeLost(Selection.ALL);
-            grid.damage().forEach(damage -> LOG.warn("event=recovery_loss {}", damage.cause().getMessage()));
+            grid.damage()
+                    .forEach(damage ->
+                            LOG.warn("event=recovery_loss {}", damage.cause().getMessage()));
             losses.lines().forEach(line -> LOG.error("event=recovery_loss {}", line));
             delete(disk, STAGING_DIRECTORY);
             ClusterId cluster = ClusterBootstrap.create(

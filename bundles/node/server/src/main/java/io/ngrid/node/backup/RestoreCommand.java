@@ -61,7 +61,8 @@ public final class RestoreCommand {
                 raiseTokens(grid, parsed.option("--token-floor"));
                 cluster = ClusterBootstrap.create(storage, grid, node, directory, new SecureRandom());
             }
-            String verdict = lost.map(summary -> "DAMAGED, " + Printable.of(summary) + ". ").orElse("OK ");
+            String verdict = lost.map(summary -> "DAMAGED, " + Printable.of(summary) + ". ")
+                    .orElse("OK ");
             out.println("restore: " + verdict + Printable.of(directory) + " is now the data directory of " + node
                     + ", the only node of the new cluster " + cluster + ". Start it without peers");
             return lost.isEmpty();

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 
 /** Reduces a {@link SavedGrid} to its intact data, and decides what that means for an export or a restore. */
 public final class Salvage {
-    private static final String REMEDY = ". Nothing was restored: write the intact data to a file with bin/ngrid-export,"
-            + " and load that with ngrid:import";
+    private static final String REMEDY =
+            ". Nothing was restored: write the intact data to a file with bin/ngrid-export,"
+                    + " and load that with ngrid:import";
 
     private Salvage() {}
 
@@ -42,7 +43,8 @@ public final class Salvage {
     }
 
     private static Losses reduce(SavedGrid grid, Selection selection, Consumer<String> notes) {
-        grid.damage().forEach(damage -> notes.accept(String.valueOf(damage.cause().getMessage())));
+        grid.damage()
+                .forEach(damage -> notes.accept(String.valueOf(damage.cause().getMessage())));
         grid.lostEntries().ifPresent(notes);
         grid.uncommittedWarnings().forEach(notes);
         Losses losses = grid.removeLost(selection);

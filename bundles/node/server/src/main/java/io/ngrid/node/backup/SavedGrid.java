@@ -372,7 +372,8 @@ public final class SavedGrid implements AutoCloseable {
                         selection.map() != null || !isInternal(map.settings().name()))
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
-        List<SavedProducer> producers = selection.equals(Selection.ALL) && losses.damage() == null ? SavedItems.producers(state) : List.of();
+        List<SavedProducer> producers =
+                selection.equals(Selection.ALL) && losses.damage() == null ? SavedItems.producers(state) : List.of();
         to.begin(queues.size() + orphaned.size(), topics.size(), maps.size(), producers.size());
         // The token comes first, so that neither a truncated export nor an incomplete load has data without it.
         if (state.locks().lastToken() > 0 && selection.equals(Selection.ALL)) {
@@ -431,8 +432,7 @@ public final class SavedGrid implements AutoCloseable {
         return Settings.QUEUE.renamed(saved.with(deliveries.withTopic(as)), Topics.queueName(as, subscription));
     }
 
-    private void streamTo(
-            QueueState queue, QueueSettings settings, ContentSink to) {
+    private void streamTo(QueueState queue, QueueSettings settings, ContentSink to) {
         String name = settings.name();
         boolean renamed = !name.equals(queue.settings().name());
         SavedReasons reasons = new SavedReasons(

@@ -1,8 +1,5 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.spi.storage.Storage;
-import io.ngrid.spi.storage.KeptCopy;
-import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -22,10 +19,13 @@ import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collections;

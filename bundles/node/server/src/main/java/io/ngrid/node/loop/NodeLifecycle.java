@@ -129,7 +129,9 @@ final class NodeLifecycle {
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
             return failure.getMessage() + ". Do not delete " + config.dataDirectory() + ". "
-                    + (ConfiguredPeers.hasRemote(config) ? "Once per start, the node moves its files aside and refills from a leader. " + StorageReport.WAY_OUT_OF_SEVERAL
+                    + (ConfiguredPeers.hasRemote(config)
+                            ? "Once per start, the node moves its files aside and refills from a leader. "
+                                    + StorageReport.WAY_OUT_OF_SEVERAL
                             : StorageReport.WAY_OUT_OF_ONE);
         }
         if (MissingFileException.caused(failure)) {

@@ -1,6 +1,5 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.spi.storage.Repairs;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.group.ReplicatedGroup;
@@ -11,6 +10,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
@@ -61,7 +61,8 @@ public final class NodeOperations {
         verifyTask = new BackgroundFileTask(node.dependencies.lanes(), node.loop);
         backupTask =
                 new BackgroundFileTask(node.dependencies.lanes(), node.loop, "backup", "a backup is being written");
-        deleteTask = new BackgroundFileTask(node.dependencies.lanes(), node.loop, "delete", "kept files are being deleted");
+        deleteTask =
+                new BackgroundFileTask(node.dependencies.lanes(), node.loop, "delete", "kept files are being deleted");
     }
 
     private NodeClosedException closed() {
@@ -192,9 +193,11 @@ public final class NodeOperations {
     }
 
     /** The damaged files of the current group. */
- public CompletableFuture<Repairs> repairs() { return submit(result -> result.complete(requireGroup().store().repairs())); }
+    public CompletableFuture<Repairs> repairs() {
+        return submit(result -> result.complete(requireGroup().store().repairs()));
+    }
 
- /** The current log time, which also advances while nothing is written [T1]. */
+    /** The current log time, which also advances while nothing is written [T1]. */
     public CompletableFuture<Long> logTime() {
         return submit(result -> result.complete(requireGroup().logTime()));
     }
@@ -333,10 +336,12 @@ public final class NodeOperations {
             if (storage == null) {
                 throw closed();
             }
-            deleteTask.start(step -> {
-                directories.forEach(directory -> storage.deleteKeptCopy(directory, step));
-                return "deleted " + String.join(", ", directories);
-            }, result);
+            deleteTask.start(
+                    step -> {
+                        directories.forEach(directory -> storage.deleteKeptCopy(directory, step));
+                        return "deleted " + String.join(", ", directories);
+                    },
+                    result);
         });
     }
 }

@@ -1,19 +1,19 @@
 package io.ngrid.node.management;
 
+import io.ngrid.api.NodeState;
+import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import io.ngrid.api.NodeState;
-import org.jspecify.annotations.Nullable;
-import io.ngrid.spi.storage.StorageReport;
-import io.ngrid.spi.Configuration;
-import io.ngrid.node.client.session.EventLoopClient;
-import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.node.state.GridState;
-import java.util.concurrent.CompletableFuture;
-import io.ngrid.spi.view.MemberRole;
-import io.ngrid.node.loop.NodeEngine;
 
 /** Proves that this node is a voter with a durable and intact copy of everything that was acknowledged before the check began [D2]. */
 final class CopyCheck {
@@ -74,7 +74,8 @@ final class CopyCheck {
         Configuration applied = state == null ? null : state.configuration();
         boolean votes = applied != null
                 && !applied.isJoint()
-                && applied.voters().stream().anyMatch(voter -> voter.storage().toString().equals(status.storageId()))
+                && applied.voters().stream()
+                        .anyMatch(voter -> voter.storage().toString().equals(status.storageId()))
                 && status.role() == MemberRole.VOTER
                 && (status.state() == NodeState.LEADER || status.state() == NodeState.FOLLOWER);
         return votes ? applied : null;
@@ -86,12 +87,13 @@ final class CopyCheck {
         return client.readIndex(CATCH_UP_NANOS)
                 .thenCompose(read -> save(Math.max(read.index(), appended)))
                 .thenCompose(saved -> requireNoGaps())
-.thenCompose(complete -> engine.operations().verify())
-.thenCompose(report -> requireNoGaps().thenApply(complete -> report)) // a snapshot may have replaced the files
+                .thenCompose(complete -> engine.operations().verify())
+                .thenCompose(report ->
+                        requireNoGaps().thenApply(complete -> report)) // a snapshot may have replaced the files
                 .whenComplete((report, failure) -> LOG.debug("node={} has checked its copy", status.node(), failure));
     }
 
-    /** A gap passes the verification, and the integrity counts it only after the peers have been asked for it. */
+    /** The integrity counts a gap only after the peers have been asked for it. */
     private CompletableFuture<Void> requireNoGaps() {
         return engine.operations().repairs().thenAccept(repairs -> {
             if (!repairs.files().isEmpty()) {
@@ -102,8 +104,11 @@ final class CopyCheck {
 
     /** A checkpoint is durable even with {@code durability = os}, and puts all bodies into files that can be verified. */
     private CompletableFuture<Void> save(long index) {
-        return engine.operations().status(index, CATCH_UP_NANOS).thenCompose(status -> status.applied().index() < index
-                ? CompletableFuture.failedFuture(new IllegalStateException("entry " + index + " is not applied yet"))
-                : engine.operations().checkpoint(index).orTimeout(CHECKPOINT_MINUTES, TimeUnit.MINUTES));
+        return engine.operations()
+                .status(index, CATCH_UP_NANOS)
+                .thenCompose(status -> status.applied().index() < index
+                        ? CompletableFuture.failedFuture(
+                                new IllegalStateException("entry " + index + " is not applied yet"))
+                        : engine.operations().checkpoint(index).orTimeout(CHECKPOINT_MINUTES, TimeUnit.MINUTES));
     }
 }

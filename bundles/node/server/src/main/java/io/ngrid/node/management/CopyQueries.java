@@ -1,12 +1,12 @@
 package io.ngrid.node.management;
 
-import java.util.Map;
-import java.util.Set;
-import io.ngrid.spi.Configuration;
-import java.util.HashMap;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.spi.Configuration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 
 /** Verifies this node's copy for refilling peers that have no room to keep their old files [D2]. One thread at a time. */
 final class CopyQueries {
@@ -33,7 +33,9 @@ final class CopyQueries {
             Notice answer = new Notice.CopyVerified(
                     query.id(),
                     configuration.cluster().toString(),
-                    configuration.voters().stream().map(voter -> voter.node().value()).toList(),
+                    configuration.voters().stream()
+                            .map(voter -> voter.node().value())
+                            .toList(),
                     configuration.quorums().replication());
             var unused = engine.operations().send(from, NoticeCodec.encode(answer));
         }

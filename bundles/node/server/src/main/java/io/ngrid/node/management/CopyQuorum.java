@@ -1,11 +1,11 @@
 package io.ngrid.node.management;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.List;
-import io.ngrid.api.NodeId;
 
 /** Collects the answers to one {@link Notice.CopyQuery}. A refilling node may have no log, so the answers also tell it the quorum. Thread-safe. */
 final class CopyQuorum {
@@ -40,7 +40,8 @@ final class CopyQuorum {
             return false;
         }
         Notice.CopyVerified agreed = valid.get(0);
-        long others = agreed.voters().stream().filter(voter -> !voter.equals(self)).count();
+        long others =
+                agreed.voters().stream().filter(voter -> !voter.equals(self)).count();
         return valid.size() >= Math.min(agreed.replicationQuorum(), others);
     }
 }

@@ -1,12 +1,12 @@
 package io.ngrid.node.management;
 
+import io.ngrid.api.Printable;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.ByteWriter;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.KeptFiles;
-import io.ngrid.node.command.ByteReader;
 import io.ngrid.spi.view.NodeReport;
-import io.ngrid.node.command.ByteWriter;
 import java.util.List;
-import io.ngrid.api.Printable;
 
 /** Binary encoding of the integrity and the kept files at the end of a report. Release 1.9.0 ignores them. */
 final class DamageCodec {
@@ -41,9 +41,17 @@ final class DamageCodec {
     }
 
     static Integrity integrity(ByteReader in) {
-        return new Integrity(in.varint(), in.varint(), in.varint(), in.varint(), in.string(), in.varint(), in.varint(),
+        return new Integrity(
+                in.varint(),
+                in.varint(),
+                in.varint(),
+                in.varint(),
+                in.string(),
+                in.varint(),
+                in.varint(),
                 in.list(in.varint(), each -> new Integrity.Element(each.string(), each.varint())),
-                in.list(in.varint(), ByteReader::string), in.string());
+                in.list(in.varint(), ByteReader::string),
+                in.string());
     }
 
     static List<KeptFiles> keptFiles(ByteReader in) {

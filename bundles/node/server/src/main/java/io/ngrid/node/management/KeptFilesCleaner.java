@@ -1,26 +1,26 @@
 package io.ngrid.node.management;
 
+import io.ngrid.api.NodeId;
+import io.ngrid.api.Printable;
+import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.view.KeptFiles;
+import io.ngrid.spi.view.KeptFiles.Awaited;
+import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import io.ngrid.spi.storage.StorageException;
-import org.jspecify.annotations.Nullable;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.api.Printable;
-import io.ngrid.api.NodeId;
-import io.ngrid.node.client.session.EventLoopClient;
-import io.ngrid.spi.Configuration;
-import java.util.function.Predicate;
-import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.ClusterId;
-import io.ngrid.spi.view.KeptFiles;
-import java.util.concurrent.CompletableFuture;
-import io.ngrid.spi.storage.KeptCopy;
-import io.ngrid.spi.view.MemberRole;
-import java.util.List;
-import io.ngrid.node.loop.NodeEngine;
-import io.ngrid.spi.view.KeptFiles.Awaited;
 
 /**
  * Deletes the files from before a refill once they cannot hold a needed copy [D2]: when this node's new copy has passed a {@link CopyCheck} or,
@@ -69,7 +69,9 @@ final class KeptFilesCleaner {
         }
         NodeStatus status = Objects.requireNonNull(engine.status());
         list(status);
-        report = copies.stream().map(copy -> new KeptFiles(copy.directory(), awaited(copy, status))).toList();
+        report = copies.stream()
+                .map(copy -> new KeptFiles(copy.directory(), awaited(copy, status)))
+                .toList();
         if (report.stream().allMatch(kept -> kept.awaited() == Awaited.OPERATOR)) {
             return;
         }
@@ -78,14 +80,19 @@ final class KeptFilesCleaner {
             delete(verified.cluster()::equals, "the new copy is verified and votes");
         } else if (lacksSpace) {
             status.peers().stream().filter(NodeStatus.PeerView::connected).forEach(peer -> ask(peer.node()));
-            delete(cluster -> others.isReached(cluster, System.nanoTime()), "the disk has no room for them, and enough other voters have verified their copies");
+            delete(
+                    cluster -> others.isReached(cluster, System.nanoTime()),
+                    "the disk has no room for them, and enough other voters have verified their copies");
         }
         var unused = engine.operations().lacksSpace().thenAccept(lacks -> lacksSpace = lacks);
     }
 
     /** A refill changes the node's state and its storage ID, so a node without kept files need not read its disk in between. */
     private void list(NodeStatus status) {
-        if (copies.isEmpty() && listedAt != null && listedAt.state() == status.state() && listedAt.storageId().equals(status.storageId())) {
+        if (copies.isEmpty()
+                && listedAt != null
+                && listedAt.state() == status.state()
+                && listedAt.storageId().equals(status.storageId())) {
             return;
         }
         try {
@@ -104,7 +111,8 @@ final class KeptFilesCleaner {
 
     private Awaited awaited(KeptCopy copy, NodeStatus status) {
         ClusterId cluster = copy.cluster();
-        if (cluster == null || (!status.clusterId().isEmpty() && !status.clusterId().equals(cluster.toString()))) {
+        if (cluster == null
+                || (!status.clusterId().isEmpty() && !status.clusterId().equals(cluster.toString()))) {
             return Awaited.OPERATOR;
         }
         if (lacksSpace) {
@@ -118,7 +126,8 @@ final class KeptFilesCleaner {
         byte[] query = NoticeCodec.encode(new Notice.CopyQuery(others.id));
         var unused = engine.operations()
                 .supports(peer, FeatureLevel.PEER_REPAIR)
-                .thenCompose(supported -> supported ? engine.operations().send(peer, query) : CompletableFuture.completedFuture(false));
+                .thenCompose(supported ->
+                        supported ? engine.operations().send(peer, query) : CompletableFuture.completedFuture(false));
     }
 
     private void delete(Predicate<ClusterId> isCovered, String reason) {
@@ -134,7 +143,11 @@ final class KeptFilesCleaner {
             if (failure == null) {
                 LOG.info("event=kept_files_deleted node={} directories={} reason=\"{}\"", self, directories, reason);
             } else {
-                LOG.warn("event=cleanup_failed node={} directories={} reason=\"{}\"", self, directories, Printable.message(failure.getMessage()));
+                LOG.warn(
+                        "event=cleanup_failed node={} directories={} reason=\"{}\"",
+                        self,
+                        directories,
+                        Printable.message(failure.getMessage()));
                 notBeforeNanos = System.nanoTime() + PAUSE_AFTER_FAILURE_NANOS;
             }
             deleting = false;

@@ -1,12 +1,12 @@
 package io.ngrid.node.management;
 
-import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
@@ -101,7 +101,8 @@ public final class ManagementAgent implements AutoCloseable {
 
     public ManagementAgent(
             NGridConfig config,
-            NodeEngine engine, EventLoopClient client,
+            NodeEngine engine,
+            EventLoopClient client,
             Supplier<List<OverdueSingleton>> overdueSingletons,
             ListenerThreads listeners,
             Scheduler scheduler,
@@ -305,7 +306,9 @@ public final class ManagementAgent implements AutoCloseable {
                         .toList(),
                 policies.get(),
                 engine.upgradeMillis(),
-                status.activity().stability().impairments(), engine.integrity(), keptFiles.report());
+                status.activity().stability().impairments(),
+                engine.integrity(),
+                keptFiles.report());
         reports.put(status.node(), new Received(report, now));
         Set<NodeId> known =
                 status.peers().stream().map(NodeStatus.PeerView::node).collect(Collectors.toSet());
@@ -347,7 +350,9 @@ public final class ManagementAgent implements AutoCloseable {
                 List.of(),
                 "",
                 report.upgradeMillis(),
-                report.impairments(), report.integrity(), report.keptFiles());
+                report.impairments(),
+                report.integrity(),
+                report.keptFiles());
     }
 
     private void received(NodeId from, Notice notice) {

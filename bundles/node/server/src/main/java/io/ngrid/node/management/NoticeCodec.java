@@ -1,6 +1,5 @@
 package io.ngrid.node.management;
 
-import io.ngrid.spi.view.Integrity;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
@@ -9,6 +8,7 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.Impairments;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -162,7 +162,8 @@ final class NoticeCodec {
         boolean details = !report.policies().isEmpty()
                 || report.upgradeMillis() != NodeReport.NO_UPGRADE
                 || !report.impairments().equals(Impairments.NONE)
-                || DamageCodec.isNeeded(report) || !report.problems().isEmpty()
+                || DamageCodec.isNeeded(report)
+                || !report.problems().isEmpty()
                 || report.consumers().stream().anyMatch(consumer -> consumer.held() > 0);
         boolean remote = details || report.consumers().stream().anyMatch(consumer -> consumer.remote() > 0);
         if (remote || !report.overdueSingletons().isEmpty()) {
@@ -267,8 +268,8 @@ final class NoticeCodec {
                         in.remaining() == 0 ? "" : in.string(),
                         in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint(),
                         in.remaining() == 0 ? Impairments.NONE : impairments(in),
- in.remaining() == 0 ? Integrity.NONE : DamageCodec.integrity(in),
- in.remaining() == 0 ? List.of() : DamageCodec.keptFiles(in)),
+                        in.remaining() == 0 ? Integrity.NONE : DamageCodec.integrity(in),
+                        in.remaining() == 0 ? List.of() : DamageCodec.keptFiles(in)),
                 digest);
     }
 

@@ -60,9 +60,10 @@ public final class NodeSettings {
     public static final NodeOption<Duration> DOWNTIME_MAX = option("downtime.max", DOWNTIME, "");
 
     /** The time between two background checks of the node's files; zero turns them off [D8]. */
- public static final NodeOption<Duration> STORAGE_CHECK_INTERVAL = option("storage.check.interval", Value.wordOr("off", Duration.ZERO, Value.duration("1s", "365d")), "7d");
+    public static final NodeOption<Duration> STORAGE_CHECK_INTERVAL =
+            option("storage.check.interval", Value.wordOr("off", Duration.ZERO, Value.duration("1s", "365d")), "7d");
 
- /** This node's limit on the element state of queues [Q33]. */
+    /** This node's limit on the element state of queues [Q33]. */
     public static final NodeOption<Long> QUEUES_MEMORY_MAX = option("queues.memory.max", BYTES, "");
 
     /** When this node's asynchronous calls block [R7]. */
@@ -160,9 +161,13 @@ public final class NodeSettings {
                                     + " letters, the delayed, blocked and in-flight elements, and the deduplication"
                                     + " keys of all queues. The lowest value of the connected nodes applies. Empty:"
                                     + " about half of the heap."),
-                    STORAGE_CHECK_INTERVAL.configKey().within("`1s` to `365d`, or `off`").described("How often the node [reads all its files](../operate/damage.md#the-background-check) in the"
- + " background, to find damage while its peers can still repair it."),
-DOWNTIME_MAX
+                    STORAGE_CHECK_INTERVAL
+                            .configKey()
+                            .within("`1s` to `365d`, or `off`")
+                            .described(
+                                    "How often the node [reads all its files](../operate/damage.md#the-background-check) in the"
+                                            + " background, to find damage while its peers can still repair it."),
+                    DOWNTIME_MAX
                             .configKey()
                             .within("`0` to `3650d`")
                             .described("Longest [cluster outage](../operate/restart.md#downtime-and-clocks) that counts"

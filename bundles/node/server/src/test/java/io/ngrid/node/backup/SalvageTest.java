@@ -94,7 +94,9 @@ class SalvageTest {
     }
 
     private static List<String> texts(int first, int last) {
-        return IntStream.rangeClosed(first, last).mapToObj(i -> "<order " + i + ">").toList();
+        return IntStream.rangeClosed(first, last)
+                .mapToObj(i -> "<order " + i + ">")
+                .toList();
     }
 
     private static String text(Path file) throws IOException {
@@ -104,7 +106,8 @@ class SalvageTest {
     private static Path find(Path root, String name, String content) throws IOException {
         try (Stream<Path> all = Files.walk(root)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                if (root.relativize(file).toString().contains(name) && text(file).contains(content)) {
+                if (root.relativize(file).toString().contains(name)
+                        && text(file).contains(content)) {
                     return file;
                 }
             }
@@ -166,7 +169,8 @@ class SalvageTest {
             }
             assertThat(export(backup)).isEqualTo(losses().isEmpty());
             String exported = text(home.resolve("export"));
-            List<String> all = new ArrayList<>(texts(1, COUNT).stream().filter(exported::contains).toList());
+            List<String> all = new ArrayList<>(
+                    texts(1, COUNT).stream().filter(exported::contains).toList());
             for (String loss : losses()) {
                 String[] range = loss.substring(loss.lastIndexOf(' ') + 1).split("-", -1);
                 all.addAll(texts(Integer.parseInt(range[0]), Integer.parseInt(range[range.length - 1])));
@@ -195,8 +199,11 @@ class SalvageTest {
 
     private String restoreOffline(Path source) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        String[] arguments = {"--node", "node-1", source.toString(), home.resolve("offline").toString()};
-        assertThat(RestoreCommand.run(arguments, new PrintStream(out, true, StandardCharsets.UTF_8))).isFalse();
+        String[] arguments = {
+            "--node", "node-1", source.toString(), home.resolve("offline").toString()
+        };
+        assertThat(RestoreCommand.run(arguments, new PrintStream(out, true, StandardCharsets.UTF_8)))
+                .isFalse();
         return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -206,8 +213,8 @@ class SalvageTest {
         try (Disk disk = new NioDisk(segment.resolveSibling(""));
                 DiskFile file = disk.open(segment.getFileName().toString(), false)) {
             SegmentHeader header = Objects.requireNonNull(SegmentHeader.read(file));
-            RecordWriter out =
-                    new RecordWriter(ByteBuffer.allocate(256), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
+            RecordWriter out = new RecordWriter(
+                    ByteBuffer.allocate(256), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
             out.add(kind, 0, 1, 0, 0, body.getBytes(StandardCharsets.UTF_8));
             out.drain();
         }
@@ -220,7 +227,8 @@ class SalvageTest {
         assertThat(restoreOffline(data)).contains("set aside by the cluster", "restore: " + summary);
         try (NGridNode offline = start("offline");
                 NGridNode online = start("online")) {
-            assertThat(((NodeView) online).restore(data, Selection.ALL, false, line -> {})).startsWith(summary);
+            assertThat(((NodeView) online).restore(data, Selection.ALL, false, line -> {}))
+                    .startsWith(summary);
             for (NGridNode node : List.of(offline, online)) {
                 assertThat(node.queue("audit", Codecs.string()).poll()).isNull();
                 assertThat(orders(node)).containsAll(texts(4, COUNT + 3));
@@ -262,7 +270,9 @@ class SalvageTest {
         Recovery.request(new NqueueStorageFactory(), data, new LogPosition(99, 99), 99);
         try (NGridNode node = start("data")) {
             assertThat(orders(node)).containsExactlyElementsOf(texts(5, COUNT + 3));
-            assertThat(orders(node).deadLetters(0, 9)).extracting(DeadLetter::reason).containsExactly(SavedReasons.LOST);
+            assertThat(orders(node).deadLetters(0, 9))
+                    .extracting(DeadLetter::reason)
+                    .containsExactly(SavedReasons.LOST);
             assertThat(node.queue("keyed", Codecs.string()).poll()).isEqualTo("<second>");
         }
         assertThat(text(data.resolve(Recovery.RECORD))).contains("DAMAGED", "queue orders, sequences 3-4");

@@ -1,13 +1,14 @@
 package io.ngrid.node.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.ngrid.spi.ClusterId;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
-import java.util.List;
+
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.ClusterId;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CopyQuorumTest {
     private static final ClusterId CLUSTER = new ClusterId(new UUID(1, 1));
@@ -15,7 +16,10 @@ class CopyQuorumTest {
     private final CopyQuorum quorum = new CopyQuorum(new NodeId("a"));
 
     private void answer(String from, long id, String voters, int replication) {
-        quorum.received(new NodeId(from), new Notice.CopyVerified(id, CLUSTER.toString(), List.of(voters.split(" ")), replication), 0);
+        quorum.received(
+                new NodeId(from),
+                new Notice.CopyVerified(id, CLUSTER.toString(), List.of(voters.split(" ")), replication),
+                0);
     }
 
     @ParameterizedTest

@@ -1,7 +1,5 @@
 package io.ngrid.node.management;
 
-import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.view.KeptFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
@@ -11,6 +9,8 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Impairments;
+import io.ngrid.spi.view.Integrity;
+import io.ngrid.spi.view.KeptFiles;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -102,9 +102,31 @@ class EventLogTest {
     @Test
     void damageIsAppendedToAReport() {
         Latency none = Latency.NONE;
-        Integrity integrity = new Integrity(1, 2, 3, 4, "a", 5, 6, List.of(new Integrity.Element("q", 7)), List.of("b"), "c");
-        Notice with = new Notice.Report(new NodeReport("n", 0, NodeState.LEADER, "", none, none, none, Map.of(), 0, 0, 0, 0, List.of(), List.of(), List.of(), "",
-                NodeReport.NO_UPGRADE, Impairments.NONE, integrity, List.of(new KeptFiles("d", KeptFiles.Awaited.OPERATOR))), 1);
+        Integrity integrity =
+                new Integrity(1, 2, 3, 4, "a", 5, 6, List.of(new Integrity.Element("q", 7)), List.of("b"), "c");
+        Notice with = new Notice.Report(
+                new NodeReport(
+                        "n",
+                        0,
+                        NodeState.LEADER,
+                        "",
+                        none,
+                        none,
+                        none,
+                        Map.of(),
+                        0,
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        NodeReport.NO_UPGRADE,
+                        Impairments.NONE,
+                        integrity,
+                        List.of(new KeptFiles("d", KeptFiles.Awaited.OPERATOR))),
+                1);
 
         assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
         assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);

@@ -58,9 +58,11 @@ final class DamageExecution {
         for (int position : returned(received, action.queue(), damaged)) {
             long sequence = received.sequences().get(position);
             QueueState queue = execution.queue(action.queue());
-            DeliveryRecord lease = queue == null ? null : deliveries.validLease(queue, received.queue(), sequence, received.receipt());
+            DeliveryRecord lease =
+                    queue == null ? null : deliveries.validLease(queue, received.queue(), sequence, received.receipt());
             if (queue != null && lease != null) {
-                deliveries.endAttempt(queue, sequence, damaged.contains(sequence) ? lease.withDamage(true) : lease, false, 0, "");
+                deliveries.endAttempt(
+                        queue, sequence, damaged.contains(sequence) ? lease.withDamage(true) : lease, false, 0, "");
             }
         }
         return deliveries.stillValid(action.queue(), received);
@@ -78,9 +80,16 @@ final class DamageExecution {
                 continue;
             }
             DeliveryRecord record = DeliveryRecord.offered(0, 0)
-                    .withOrderingKey(polled.orderingKeys().isEmpty() ? 0 : polled.orderingKeys().get(position))
+                    .withOrderingKey(
+                            polled.orderingKeys().isEmpty()
+                                    ? 0
+                                    : polled.orderingKeys().get(position))
                     .withDamage(damaged.contains(sequence));
-            execution.store(queue, queue.unpolled(sequence, queue.origin() == null ? record : record.dead(UNKNOWN_REASON, execution.now(), 0)));
+            execution.store(
+                    queue,
+                    queue.unpolled(
+                            sequence,
+                            queue.origin() == null ? record : record.dead(UNKNOWN_REASON, execution.now(), 0)));
         }
         return new Result.Polled(polled.queue(), remaining, polled.orderingKeys());
     }
@@ -95,7 +104,8 @@ final class DamageExecution {
         List<Integer> positions = new ArrayList<>();
         for (int position = 0; position < result.elements().size(); position++) {
             long sequence = result.elements().get(position);
-            if (sequence != Result.Polled.RETURNED && (damaged.contains(sequence) || (withRest && !positions.isEmpty()))) {
+            if (sequence != Result.Polled.RETURNED
+                    && (damaged.contains(sequence) || (withRest && !positions.isEmpty()))) {
                 positions.add(position);
             }
         }

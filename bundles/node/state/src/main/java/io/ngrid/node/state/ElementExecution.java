@@ -100,8 +100,10 @@ final class ElementExecution implements ElementAction.Handler {
             return missing(queue, sequence);
         }
         DeliveryRecord record = queue.record(sequence);
-        if (record != null && record.isDamaged()) { return wrongState(queue, sequence, RejectionMessages.damaged()); }
-if (record != null && record.status() == Status.BLOCKED) {
+        if (record != null && record.isDamaged()) {
+            return wrongState(queue, sequence, RejectionMessages.damaged());
+        }
+        if (record != null && record.status() == Status.BLOCKED) {
             return wrongState(queue, sequence, "waits for " + execution.blocker(queue, record));
         }
         if (record == null || (record.status() != Status.DELAYED && record.status() != Status.RETURNED)) {

@@ -1,10 +1,10 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.command.Result;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
@@ -30,9 +30,11 @@ final class ElementQueries {
         if (wanted == null) {
             boolean inQueue = queue.contains(from);
             QueueState holder = inQueue ? queue : letters;
-if (holder.damagedCount() > 0 && holder.damagedFrom(from) == from && holder.contains(from)) {
- return new Answer.Failed(Result.Reason.WRONG_STATE, "element " + from + " of queue " + queue.settings().name() + " " + RejectionMessages.damaged());
-}
+            if (holder.damagedCount() > 0 && holder.damagedFrom(from) == from && holder.contains(from)) {
+                return new Answer.Failed(
+                        Result.Reason.WRONG_STATE,
+                        "element " + from + " of queue " + queue.settings().name() + " " + RejectionMessages.damaged());
+            }
             return new Answer.Listing(
                     queue.created(),
                     holder.contains(from)

@@ -437,8 +437,10 @@ final class Execution implements Action.Executor {
         if (command instanceof Command.OpenSession open) {
             return open(open);
         }
-        if (command instanceof Command.MarkDamaged mark) { return new Outcome.Executed(new DamageExecution(this).mark(mark)); }
-if (command instanceof Command.DropElements drop) {
+        if (command instanceof Command.MarkDamaged mark) {
+            return new Outcome.Executed(new DamageExecution(this).mark(mark));
+        }
+        if (command instanceof Command.DropElements drop) {
             QueueState queue = queue(drop.queue());
             return new Outcome.Executed(
                     queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
@@ -458,15 +460,16 @@ if (command instanceof Command.DropElements drop) {
             Result result = command.action().execute(this);
             session = session.executed(command.sequence(), 1, result); // [S1] [S3] stored atomically with the effect
             outcome = new Outcome.Executed(result);
-        } else if (command.action() instanceof ElementAction.ReturnDamaged damaged && outcome instanceof Outcome.Executed stored) {
- if (stored.result() instanceof Result.Received received) {
-   outcome = new Outcome.Executed(new DamageExecution(this).amend(received, damaged));
- } else if (stored.result() instanceof Result.Polled polled) {
-   Result amended = new DamageExecution(this).amend(polled, damaged);
-   session = session.amended(command.sequence(), amended);
-   outcome = new Outcome.Executed(amended);
- }
-}
+        } else if (command.action() instanceof ElementAction.ReturnDamaged damaged
+                && outcome instanceof Outcome.Executed stored) {
+            if (stored.result() instanceof Result.Received received) {
+                outcome = new Outcome.Executed(new DamageExecution(this).amend(received, damaged));
+            } else if (stored.result() instanceof Result.Polled polled) {
+                Result amended = new DamageExecution(this).amend(polled, damaged);
+                session = session.amended(command.sequence(), amended);
+                outcome = new Outcome.Executed(amended);
+            }
+        }
         sessions = sessions.put(command.session(), session);
         return outcome;
     }
@@ -615,7 +618,13 @@ if (command instanceof Command.DropElements drop) {
         long last = first;
         for (long sequence : polled.sequences()) {
             if (sequence > last + 1 || sequence < last) { // priorities reorder a poll
-                releasePolled(polled.queue(), first, last); first = sequence; } last = sequence; } releasePolled(polled.queue(), first, last); }
+                releasePolled(polled.queue(), first, last);
+                first = sequence;
+            }
+            last = sequence;
+        }
+        releasePolled(polled.queue(), first, last);
+    }
 
     private void releasePolled(long queue, long first, long last) {
         if (last != Result.Polled.RETURNED) {

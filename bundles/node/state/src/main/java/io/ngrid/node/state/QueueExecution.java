@@ -1,6 +1,5 @@
 package io.ngrid.node.state;
 
-import java.util.ArrayList;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
@@ -18,6 +17,7 @@ import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
@@ -349,10 +349,13 @@ final class QueueExecution implements QueueAction.Handler {
                     : removeLowest(queue, taken.size(), false);
             execution.store(queue, rest.polled(taken.size()));
         }
-        return new Result.Polled(queue.created(), taken, orderingKeys(queue, taken)); }
+        return new Result.Polled(queue.created(), taken, orderingKeys(queue, taken));
+    }
 
     private List<Long> orderingKeys(QueueState queue, List<Long> sequences) {
-        if (level < FeatureLevel.DAMAGED_ELEMENTS || queue.orderedCount() == 0) { return List.of(); }
+        if (level < FeatureLevel.DAMAGED_ELEMENTS || queue.orderedCount() == 0) {
+            return List.of();
+        }
         List<Long> keys = new ArrayList<>(sequences.size());
         for (long sequence : sequences) {
             DeliveryRecord record = queue.record(sequence);

@@ -1,20 +1,20 @@
 package io.ngrid.node.state;
 
-import java.util.stream.LongStream;
-import java.util.function.LongUnaryOperator;
-import java.util.TreeSet;
-import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.node.state.session.StoredResults;
+import io.ngrid.spi.storage.Checkpoints;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * The bodies that a state references: those of queued elements, of their reasons [Q32] and of stored results [S3]. It
@@ -47,7 +47,7 @@ public final class ReferencedBodies implements Checkpoints.LiveBodies {
      * @param queue the queue's creation index, or the key of its reasons
      */
     @Override
-public LongPredicate of(long queue) {
+    public LongPredicate of(long queue) {
         long created = QueueState.createdOf(queue);
         List<QueueState> existing = queues.getOrDefault(created, List.of());
         if (queue != created) {
@@ -70,7 +70,10 @@ public LongPredicate of(long queue) {
             }
             return next;
         };
-        return LongStream.iterate(ceiling.applyAsLong(first), next -> next <= last && next != Long.MAX_VALUE, next -> ceiling.applyAsLong(next + 1));
+        return LongStream.iterate(
+                ceiling.applyAsLong(first),
+                next -> next <= last && next != Long.MAX_VALUE,
+                next -> ceiling.applyAsLong(next + 1));
     }
 
     /** The queue with a creation index and its dead-letter queue, as far as they exist. */

@@ -1,35 +1,36 @@
 package io.ngrid.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import io.ngrid.api.FullPolicy;
+
 import io.ngrid.api.DeliverySettings;
-import java.util.List;
-import io.ngrid.api.QueueSettings;
-import java.io.DataInputStream;
-import io.ngrid.node.command.Query;
-import io.ngrid.node.command.DeliveryAction;
-import java.time.Duration;
-import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.command.DeliveryRef;
-import io.ngrid.node.command.Command;
-import io.ngrid.node.command.CatalogAction;
-import io.ngrid.node.command.Envelope;
-import java.util.Map;
-import io.ngrid.node.command.Outcome;
-import java.io.ByteArrayOutputStream;
-import java.io.UncheckedIOException;
-import io.ngrid.node.command.Action;
 import io.ngrid.api.ElementState;
-import io.ngrid.node.command.Result;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
-import java.util.UUID;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
 
 /** Setting elements aside, and reinstating them [D7]. */
 class DamagedElementsTest {
@@ -40,7 +41,8 @@ class DamagedElementsTest {
 
     private void create(DeliverySettings settings) {
         grid.upgradeTo(FeatureLevel.DAMAGED_ELEMENTS);
-        grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), 3, FullPolicy.REJECT).with(settings)));
+        grid.run(new CatalogAction.CreateQueue(
+                new QueueSettings("q", "bytes", List.of(), 3, FullPolicy.REJECT).with(settings)));
     }
 
     private void fill(DeliverySettings settings) {
@@ -94,7 +96,8 @@ class DamagedElementsTest {
         assertThat(poll()).containsExactly(1L, 3L);
         assertThat(grid.run(new ElementAction.DeliverNow("q", 2))).isInstanceOf(Result.Failed.class);
         assertThat(grid.query(new Query.Listing("q", null, 2, 1))).isInstanceOf(Answer.Failed.class);
-        assertThat(((Answer.Listing) grid.query(new Query.Listing("q", ElementState.DELAYED, 0, 9))).items()).isEmpty();
+        assertThat(((Answer.Listing) grid.query(new Query.Listing("q", ElementState.DELAYED, 0, 9))).items())
+                .isEmpty();
         mark("q", 2, false);
         assertThat(poll()).containsExactly(2L);
     }
@@ -150,7 +153,8 @@ class DamagedElementsTest {
         grid.run(new DeliveryAction.Receive("q", 3, SECOND));
         assertThat(giveBack("q", 2)).containsExactly(1L);
         mark("q", 2, false);
-        assertThat(((Result.Received) grid.run(new DeliveryAction.Receive("q", 3, SECOND))).attempts()).containsExactly(1L, 1L);
+        assertThat(((Result.Received) grid.run(new DeliveryAction.Receive("q", 3, SECOND))).attempts())
+                .containsExactly(1L, 1L);
     }
 
     @Test
@@ -159,7 +163,9 @@ class DamagedElementsTest {
         Result.Received received = (Result.Received) grid.run(new DeliveryAction.Receive("q", 2, SECOND));
         mark("q", 1, true);
         mark("q", 2, true);
-        assertThat(grid.run(new DeliveryAction.Ack(new DeliveryRef("q", received.queue(), 1, received.receipt()))).isNoOp()).isFalse();
+        assertThat(grid.run(new DeliveryAction.Ack(new DeliveryRef("q", received.queue(), 1, received.receipt())))
+                        .isNoOp())
+                .isFalse();
         grid.run(new DeliveryAction.Reject(new DeliveryRef("q", received.queue(), 2, received.receipt()), "no"));
         assertThat(grid.state.queue("q").damagedCount()).isZero();
         assertThat(grid.state.readyCount("q.dlq")).isZero();

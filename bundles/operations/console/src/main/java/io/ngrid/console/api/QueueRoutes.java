@@ -38,7 +38,12 @@ final class QueueRoutes {
                     "element/delete",
                     ELEMENT,
                     call -> result(call.queues().deleteElement(call.queue(), call.sequence()))),
-            change("element/delete-damaged", List.of("queue", "confirm"), call -> result(call.queues().deleteDamagedElements(call.queue(), call.parameters().number("confirm")))),
+            change(
+                    "element/delete-damaged",
+                    List.of("queue", "confirm"),
+                    call -> result(call.queues()
+                            .deleteDamagedElements(
+                                    call.queue(), call.parameters().number("confirm")))),
             change("queue/offer", List.of("queue", "text", OPTIONS), QueueRoutes::offer),
             change("queue/pause", QUEUE, call -> result(call.queues().pause(call.queue()))),
             change("queue/resume", QUEUE, call -> result(call.queues().resume(call.queue()))),

@@ -1,21 +1,25 @@
 package io.ngrid.management.service;
 
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import io.ngrid.spi.admin.DamagedElements;
-import org.jspecify.annotations.Nullable;
-import io.ngrid.spi.FeatureLevel;
-import java.util.Collection;
-import io.ngrid.spi.Units;
 import io.ngrid.api.NodeId;
-import io.ngrid.spi.view.Integrity;
-import java.util.ArrayList;
-import io.ngrid.spi.view.KeptFiles;
+import io.ngrid.api.NodeState;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.Finding;
-import io.ngrid.spi.view.NodeReport;
-import java.util.List;
 import io.ngrid.spi.admin.Finding.Severity;
 import io.ngrid.spi.admin.Finding.Subject;
+import io.ngrid.spi.admin.NodeSummary;
+import io.ngrid.spi.view.Integrity;
+import io.ngrid.spi.view.KeptFiles;
+import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeReport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The findings about damaged files and elements, and about the files that a refill has kept. */
 final class DamageFindings {
@@ -23,13 +27,26 @@ final class DamageFindings {
 
     private DamageFindings() {}
 
-    static List<Finding> of(@Nullable NodeId leader, int featureLevel, Collection<NodeReport> reports) {
+    static List<Finding> of(
+            @Nullable NodeId leader, int featureLevel, Collection<NodeReport> reports, List<NodeSummary> nodes) {
         Integrity cluster = ofLeader(leader, reports);
-        List<String> keepers = reports.stream().filter(report -> !report.keptFiles().isEmpty()).map(NodeReport::node).toList();
+        List<String> keepers = reports.stream()
+                .filter(report -> !report.keptFiles().isEmpty())
+                .map(NodeReport::node)
+                .toList();
         List<Finding> found = new ArrayList<>();
         cluster.lost().stream()
-                .collect(Collectors.groupingBy(Integrity.Element::queue, TreeMap::new, Collectors.mapping(Integrity.Element::sequence, Collectors.toList())))
-                .forEach((queue, sequences) -> found.add(lost(queue, sequences, cluster, keepers, featureLevel >= FeatureLevel.DAMAGED_ELEMENTS)));
+                .collect(Collectors.groupingBy(
+                        Integrity.Element::queue,
+                        TreeMap::new,
+                        Collectors.mapping(Integrity.Element::sequence, Collectors.toList())))
+                .forEach((queue, sequences) -> found.add(lost(
+                        queue,
+                        sequences,
+                        cluster,
+                        unasked(cluster, nodes),
+                        keepers,
+                        featureLevel >= FeatureLevel.DAMAGED_ELEMENTS)));
         for (NodeReport report : reports) {
             Integrity integrity = report.integrity();
             // Every node misses the lost elements, which have their own finding.
@@ -53,35 +70,72 @@ final class DamageFindings {
                 .orElse(Integrity.NONE);
     }
 
-    private static Finding lost(String queue, List<Long> sequences, Integrity cluster, List<String> keepers, boolean setAside) {
-        DamagedElements elements = new DamagedElements(sequences.size(), cluster.unasked());
+    /** The leader's report omits learners, and can be older than the damage. */
+    static List<String> unasked(Integrity leader, List<NodeSummary> nodes) {
+        Stream<String> absent = nodes.stream()
+                .filter(node -> node.role() != MemberRole.REMOVED
+                        && !node.leader()
+                        && !node.state().equals(NodeState.FOLLOWER.name()))
+                .map(NodeSummary::node);
+        return Stream.concat(leader.unasked().stream(), absent).distinct().toList();
+    }
+
+    private static Finding lost(
+            String queue,
+            List<Long> sequences,
+            Integrity cluster,
+            List<String> unasked,
+            List<String> keepers,
+            boolean setAside) {
+        DamagedElements elements = new DamagedElements(sequences.size(), unasked);
         boolean complete = cluster.lost().size() >= cluster.lostElements();
-        String listed = sequences.stream().limit(MAX_SEQUENCES).map(String::valueOf).collect(Collectors.joining(", "));
+        String listed =
+                sequences.stream().limit(MAX_SEQUENCES).map(String::valueOf).collect(Collectors.joining(", "));
         String command = setAside && (sequences.size() > 1 || !complete)
                 ? "ngrid:element-delete-damaged " + queue
                 : "ngrid:element-delete " + queue + " " + sequences.get(0);
-        return new Finding(Severity.CRITICAL, "element-damaged", Subject.QUEUE, queue,
+        return new Finding(
+                Severity.CRITICAL,
+                "element-damaged",
+                Subject.QUEUE,
+                queue,
                 "Queue " + queue + " has " + (complete ? "" : "at least ") + elements.countText()
                         + (complete ? "" : ", of " + cluster.lostElements() + " in all queues,")
-                        + " that no reachable member can read (" + (sequences.size() == 1 ? "sequence " : "sequences ") + listed
+                        + " that no reachable member can read (" + (sequences.size() == 1 ? "sequence " : "sequences ")
+                        + listed
                         + (sequences.size() > MAX_SEQUENCES ? ", ..." : "") + "); " + elements.remark() + ".",
-                (cluster.unasked().isEmpty() ? "If a file is missing, put it back" : "Start or reconnect " + String.join(", ", cluster.unasked()) + ", or put a missing file back")
+                (unasked.isEmpty()
+                                ? "If a file is missing, put it back"
+                                : "Start or reconnect " + String.join(", ", unasked) + ", or put a missing file back")
                         + ": an element returns automatically once a copy is found. "
                         + (setAside ? "Until then, a strict queue and the element's ordering key wait. " : "")
-                        + (keepers.isEmpty() ? "" : "The kept files of " + String.join(", ", keepers) + " may have a copy, so export them first. ")
- + "To accept the loss, run " + command);
+                        + (keepers.isEmpty()
+                                ? ""
+                                : "The kept files of " + String.join(", ", keepers)
+                                        + " may have a copy, so export them first. ")
+                        + "To accept the loss, run " + command);
     }
 
     private static Finding damaged(String node, Integrity integrity) {
-        return new Finding(Severity.WARNING, "storage-damaged", Subject.NODE, node,
-                node + " has " + Units.count(integrity.damagedFiles(), "damaged file") + " and " + Units.count(integrity.missingElements(), "unreadable element")
+        return new Finding(
+                Severity.WARNING,
+                "storage-damaged",
+                Subject.NODE,
+                node,
+                node + " has " + Units.count(integrity.damagedFiles(), "damaged file") + " and "
+                        + Units.count(integrity.missingElements(), "unreadable element")
                         + (integrity.firstDamage().isEmpty() ? "" : ": " + integrity.firstDamage()) + ".",
                 "The repair is automatic. It needs free disk space, and a reachable peer that has the elements. Check the disk for faults.");
     }
 
     private static Finding unrepairable(String node, String damage) {
-        return new Finding(Severity.CRITICAL, "storage-unrepairable", Subject.NODE, node,
-                node + " has damage that it cannot repair, and keeps serving because the cluster needs it: " + damage + ".",
+        return new Finding(
+                Severity.CRITICAL,
+                "storage-unrepairable",
+                Subject.NODE,
+                node,
+                node + " has damage that it cannot repair, and keeps serving because the cluster needs it: " + damage
+                        + ".",
                 "Take a backup now with ngrid:backup, and do not restart the node. It refills automatically as soon as the other voters can do without it."
                         + " A single node must be restored from that backup before its next start.");
     }
@@ -90,18 +144,30 @@ final class DamageFindings {
         String state = switch (files.awaited()) {
             case PROMOTION -> " until it has copied the cluster's data and votes again.";
             case VERIFICATION -> " until its new copy is verified and lacks no element.";
-            case OTHER_VOTERS -> ", but has no room for both copies, and waits for a replication quorum of other voters to verify theirs.";
-            case OPERATOR -> ", and never deletes them automatically, because they are not known to belong to this cluster.";
+            case OTHER_VOTERS ->
+                ", but has no room for both copies, and waits for a replication quorum of other voters to verify theirs.";
+            case OPERATOR ->
+                ", and never deletes them automatically, because they are not known to belong to this cluster.";
         };
         String command = "run this on " + node + ": ngrid:kept-files-delete " + files.directory();
         String advice = switch (files.awaited()) {
-            case PROMOTION -> "Keep the other voters running. Once it has caught up, wait for replace.after or, with replace = ask, run ngrid:node-promote " + node;
-            case VERIFICATION -> "They are then deleted automatically. If an element is damaged on all nodes, export it from these files before you delete it.";
-            case OTHER_VOTERS -> "Free disk space, move that subdirectory to another disk, or start the other voters, which need release 1.10.0 or later."
-                    + " To delete what may be the last copy of some data, " + command;
+            case PROMOTION ->
+                "Keep the other voters running. Once it has caught up, wait for replace.after or, with replace = ask, run ngrid:node-promote "
+                        + node;
+            case VERIFICATION ->
+                "They are then deleted automatically. If an element is damaged on all nodes, export it from these files before you delete it.";
+            case OTHER_VOTERS ->
+                "Free disk space, move that subdirectory to another disk, or start the other voters, which need release 1.10.0 or later."
+                        + " To delete what may be the last copy of some data, " + command;
             case OPERATOR -> "Export what you need with bin/ngrid-export, and then " + command;
         };
-        return new Finding(Severity.WARNING, "files-kept", Subject.NODE, node,
-                node + " keeps its former files in the subdirectory " + files.directory() + " of its data directory" + state, advice);
+        return new Finding(
+                Severity.WARNING,
+                "files-kept",
+                Subject.NODE,
+                node,
+                node + " keeps its former files in the subdirectory " + files.directory() + " of its data directory"
+                        + state,
+                advice);
     }
 }

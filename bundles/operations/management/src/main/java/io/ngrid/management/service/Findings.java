@@ -85,7 +85,7 @@ final class Findings {
                 .check(status, nowMillis));
         Collection<NodeReport> current = new TreeMap<>(Summaries.currentReports(status, reports)).values();
         found.addAll(ImpairmentFindings.of(current));
-        found.addAll(DamageFindings.of(status.leader(), status.featureLevel(), current));
+        found.addAll(DamageFindings.of(status.leader(), status.featureLevel(), current, nodes));
         found.addAll(SetupFindings.of(current, nodes.size()));
         found.addAll(ConventionFindings.of(status, current, consumers));
         for (NodeReport report : current) {

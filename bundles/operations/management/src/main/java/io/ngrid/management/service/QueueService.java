@@ -1,6 +1,5 @@
 package io.ngrid.management.service;
 
-import io.ngrid.spi.admin.DamagedElements;
 import static io.ngrid.spi.settings.Settings.QUEUE;
 
 import io.ngrid.api.DeadLetter;
@@ -17,6 +16,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.NotFoundException;
@@ -269,7 +269,9 @@ final class QueueService implements QueueOperations {
             if (!admin.delete(sequence)) {
                 throw missing(queue, sequence);
             }
-            return damaged.isPresent() ? new ChangeResult.DeletedDamaged(damaged.get()) : new ChangeResult.Deleted(held);
+            return damaged.isPresent()
+                    ? new ChangeResult.DeletedDamaged(damaged.get())
+                    : new ChangeResult.Deleted(held);
         });
     }
 

@@ -120,7 +120,8 @@ final class Summaries {
                 node.diskTotalBytes(),
                 node.certificateExpiryMillis(),
                 node.consumers(),
-                node.unreachableMillis(), node.integrity());
+                node.unreachableMillis(),
+                node.integrity());
     }
 
     /** A report can be a second old, which would show two leaders after a transfer. */
@@ -183,7 +184,8 @@ final class Summaries {
                 report.diskTotalBytes(),
                 report.certificateExpiryMillis(),
                 count(report.consumers()),
-                node.unreachableMillis(), report.integrity());
+                node.unreachableMillis(),
+                report.integrity());
     }
 
     private static int count(List<ConsumerReport> consumers) {

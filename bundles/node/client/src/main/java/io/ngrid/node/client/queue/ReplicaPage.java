@@ -96,7 +96,8 @@ final class ReplicaPage {
             examined++;
             QueueState holder = queue.contains(next) ? queue : letters;
             DeliveryRecord record = holder.record(next);
-            if ((record == null ? holder.contains(next) : !record.isDamaged()) && selector.accepts(queue, holder, record)) {
+            if ((record == null ? holder.contains(next) : !record.isDamaged())
+                    && selector.accepts(queue, holder, record)) {
                 add(state, queue, record);
             }
             next = selector.candidate(queue, letters, next + 1);

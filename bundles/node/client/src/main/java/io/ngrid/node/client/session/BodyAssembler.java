@@ -29,9 +29,11 @@ final class BodyAssembler {
         return count;
     }
 
-    void clear() { bodies = List.of(); }
+    void clear() {
+        bodies = List.of();
+    }
 
-boolean hasBegun() {
+    boolean hasBegun() {
         return !bodies.isEmpty();
     }
 

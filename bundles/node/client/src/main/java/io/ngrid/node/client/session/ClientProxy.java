@@ -350,13 +350,13 @@ public final class ClientProxy {
                 writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.Unreadable unreadable) {
- PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
- if (write != null && write.consumes()) {
-  write.unreadable = write.unreadable.with(unreadable.elements());
-write.parts.clear();
-  writes.resendSoon(write, now);
- }
-} else if (response instanceof Response.ReadEmpty empty) {
+            PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
+            if (write != null && write.consumes()) {
+                write.unreadable = write.unreadable.with(unreadable.elements());
+                write.parts.clear();
+                writes.resendSoon(write, now);
+            }
+        } else if (response instanceof Response.ReadEmpty empty) {
             onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
         } else if (response instanceof Response.Settled settled) {
             PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
@@ -461,7 +461,8 @@ write.parts.clear();
                     write,
                     new GridClient.WriteResult(received.range(0, kept), bodies.subList(0, kept), write.unsentNanos()));
         } else {
-            completeOrWait(write, write.unreadable.omitFrom(new GridClient.WriteResult(result, bodies, write.unsentNanos())));
+            completeOrWait(
+                    write, write.unreadable.omitFrom(new GridClient.WriteResult(result, bodies, write.unsentNanos())));
         }
     }
 
@@ -482,8 +483,8 @@ write.parts.clear();
     private void completeOrWait(PendingWrite write, GridClient.WriteResult result) {
         writes.resendTimer.resetBackoff();
         if (!write.unreadable.isEmpty() && result.result().isNoOp() && !write.orphaned && !write.withdrawn) {
- repeat(write);
-} else if (write.orphaned || write.withdrawn || !write.hasToWait(result) || write.waitEnd() - now <= 0) {
+            repeat(write);
+        } else if (write.orphaned || write.withdrawn || !write.hasToWait(result) || write.waitEnd() - now <= 0) {
             completer.succeed(write, result, now);
         } else if (retired) {
             completer.failSettled(write, closedError(), now);
@@ -572,10 +573,10 @@ write.parts.clear();
             return;
         }
         waiting.remove(call);
-enqueue(call);
-}
+        enqueue(call);
+    }
 
-private void enqueue(PendingWrite call) {
+    private void enqueue(PendingWrite call) {
         call.arrival = ++lastArrival;
         writes.add(call);
         batcher.release();

@@ -122,7 +122,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         unansweredAttempts = 0;
         rejection = null;
         refusal = null;
-unreadable = UnreadableElements.NONE;
+        unreadable = UnreadableElements.NONE;
         needsResend = false;
         wake = wakeNumber;
         wakeConnection = connection;
@@ -135,7 +135,9 @@ unreadable = UnreadableElements.NONE;
      * refused write is replaced in the same way, by an invalid action that no limit applies to.
      */
     Action request() {
-if (!unreadable.isEmpty()) { return unreadable.request(action); }
+        if (!unreadable.isEmpty()) {
+            return unreadable.request(action);
+        }
         if (refusal != null) { // only a receive gets the stored result without its expired leases [Q9]
             return action instanceof DeliveryAction.Leasing receive
                     ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())

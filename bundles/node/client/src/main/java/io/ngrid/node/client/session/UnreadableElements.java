@@ -31,7 +31,8 @@ record UnreadableElements(Set<Long> sequences) {
 
     /** The action that replaces the poll or receive in further attempts. */
     Action request(Action original) {
-        String queue = original instanceof QueueAction.Poll poll ? poll.queue() : ((DeliveryAction.Leasing) original).queue();
+        String queue =
+                original instanceof QueueAction.Poll poll ? poll.queue() : ((DeliveryAction.Leasing) original).queue();
         return new ElementAction.ReturnDamaged(queue, List.copyOf(sequences));
     }
 

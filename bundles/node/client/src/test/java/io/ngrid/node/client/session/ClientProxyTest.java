@@ -555,20 +555,21 @@ class ClientProxyTest {
     }
 
     @Test
- void ignoresAFormerLeadersResultAfterItHasReturnedAnElement() {
-  script.connected();
-  CompletableFuture<GridClient.WriteResult> poll = script.poll();
-  byte[] kept = {2};
-  script.respond(new Response.Unreadable(session(1), 1, List.of(7L)));
-  script.respond(new Response.Executed(session(1), 1, new Result.Polled(1, List.of(7L, 8L)), List.of(new byte[1], kept)));
-  assertThat(poll).isNotDone();
-  Result amended = new Result.Polled(1, List.of(Result.Polled.RETURNED, 8L));
-  script.respond(new Response.Executed(session(1), 1, amended, List.of(new byte[0], kept)));
-  assertThat(poll.join().bodies()).containsExactly(kept);
-  assertThat(poll.join().result().elements()).containsExactly(8L);
- }
+    void ignoresAFormerLeadersResultAfterItHasReturnedAnElement() {
+        script.connected();
+        CompletableFuture<GridClient.WriteResult> poll = script.poll();
+        byte[] kept = {2};
+        script.respond(new Response.Unreadable(session(1), 1, List.of(7L)));
+        script.respond(new Response.Executed(
+                session(1), 1, new Result.Polled(1, List.of(7L, 8L)), List.of(new byte[1], kept)));
+        assertThat(poll).isNotDone();
+        Result amended = new Result.Polled(1, List.of(Result.Polled.RETURNED, 8L));
+        script.respond(new Response.Executed(session(1), 1, amended, List.of(new byte[0], kept)));
+        assertThat(poll.join().bodies()).containsExactly(kept);
+        assertThat(poll.join().result().elements()).containsExactly(8L);
+    }
 
- @Test
+    @Test
     void reportsSettledOperationAsOutcomeUnknown() {
         script.connected();
         CompletableFuture<?> offer = script.offer("a");

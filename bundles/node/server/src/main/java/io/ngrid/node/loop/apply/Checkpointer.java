@@ -33,8 +33,8 @@ public final class Checkpointer {
     private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
     private static final long PUBLISH_RETRY_NANOS = 1_000_000_000L;
 
-/** The minimum time between checkpoints that only rewrite damaged files [D6]. */
-private static final long REPAIR_INTERVAL_NANOS = 1_000_000_000L;
+    /** The minimum time between checkpoints that only rewrite damaged files [D6]. */
+    private static final long REPAIR_INTERVAL_NANOS = 1_000_000_000L;
 
     private final Group store;
     private final LongConsumer published;
@@ -45,7 +45,7 @@ private static final long REPAIR_INTERVAL_NANOS = 1_000_000_000L;
     private final CheckpointSchedule schedule;
     private final RetryTimer backoff = new RetryTimer();
     private boolean running;
-private long startedNanos;
+    private long startedNanos;
     private long compactedIndex;
     private boolean compactedForSpace;
     private boolean paused;
@@ -105,7 +105,7 @@ private long startedNanos;
     public void bind(Applier applier, GroupLanes lanes) {
         this.applier = applier;
         this.lanes = lanes;
-startedNanos = lanes.nanoTime() - REPAIR_INTERVAL_NANOS;
+        startedNanos = lanes.nanoTime() - REPAIR_INTERVAL_NANOS;
     }
 
     /** Starts a checkpoint if one is due, and continues compaction as the voters catch up. Event loop only. */
@@ -114,8 +114,8 @@ startedNanos = lanes.nanoTime() - REPAIR_INTERVAL_NANOS;
         boolean dirty = schedule.update(state, nowNanos);
         boolean due = isRequested(index, state.appliedIndex()) || schedule.isDue(state, spaceNeeded, nowNanos);
         boolean repairs = store.repairs().needsCheckpoint() && nowNanos - startedNanos >= REPAIR_INTERVAL_NANOS;
-if (!running && !paused && backoff.isDue(nowNanos) && ((dirty && due) || repairs)) {
-startedNanos = nowNanos;
+        if (!running && !paused && backoff.isDue(nowNanos) && ((dirty && due) || repairs)) {
+            startedNanos = nowNanos;
             start();
         }
         if (!paused && store.checkpoints().pollUnpinnedFiles()) {
@@ -230,10 +230,7 @@ startedNanos = nowNanos;
             }
             Applier.Frozen frozen = applier.freeze();
             store.checkpoints()
-                    .write(
-                            frozen.bodies(),
-                            withDeadline(frozen.state(), now),
-                            new ReferencedBodies(frozen.state()));
+                    .write(frozen.bodies(), withDeadline(frozen.state(), now), new ReferencedBodies(frozen.state()));
             store.checkpoints().publish();
         } catch (UnfinishedException e) {
             LOG.warn(

@@ -1,12 +1,12 @@
 package io.ngrid.node.loop.group;
 
-import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.Group;
@@ -28,6 +28,7 @@ record GroupContext(
         StateAgreement agreement,
         ApplyScheduler applier,
         FsyncMonitor fsyncs,
-        ElementReader reader, Repairer repairer,
+        ElementReader reader,
+        Repairer repairer,
         MemoryBudget memory,
         LeaderRequests.Out clients) {}

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.group;
 
-import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.NodeId;
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;

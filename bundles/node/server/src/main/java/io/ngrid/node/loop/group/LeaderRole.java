@@ -65,7 +65,8 @@ final class LeaderRole implements LeaderRequests.Log {
                 context.applier().state(),
                 this,
                 context.clients(),
-                context.reader(), context.repairer()::demand);
+                context.reader(),
+                context.repairer()::demand);
     }
 
     void disconnected(Member peer, long now) {

@@ -1,10 +1,10 @@
 package io.ngrid.node.loop.group;
 
-import io.ngrid.spi.message.BodyRequest;
-import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.Heartbeat;
@@ -96,9 +96,11 @@ final class MessageRouter {
             if (state.role != null) {
                 state.role.snapshots.acked(from, ack, state.now);
             }
-        } else if (message instanceof BodyRequest request) { context.repairer().received(from, request);
-} else if (message instanceof BodyResponse response) { context.repairer().received(from, response);
-} else if (message instanceof ClockReport report) {
+        } else if (message instanceof BodyRequest request) {
+            context.repairer().received(from, request);
+        } else if (message instanceof BodyResponse response) {
+            context.repairer().received(from, response);
+        } else if (message instanceof ClockReport report) {
             time.received(from, report, state.now);
         } else {
             if (message instanceof ElectionResponse response) {

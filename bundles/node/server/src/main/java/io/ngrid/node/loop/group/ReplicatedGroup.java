@@ -1,11 +1,5 @@
 package io.ngrid.node.loop.group;
 
-import io.ngrid.node.loop.repair.MetadataDamage;
-import java.util.Objects;
-import io.ngrid.node.loop.repair.HealthyPeers;
-import io.ngrid.node.loop.repair.BackgroundCheck;
-import io.ngrid.node.loop.repair.SnapshotGaps;
-import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.apply.Applier;
@@ -19,6 +13,11 @@ import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.NotLeaderResponder;
+import io.ngrid.node.loop.repair.BackgroundCheck;
+import io.ngrid.node.loop.repair.HealthyPeers;
+import io.ngrid.node.loop.repair.MetadataDamage;
+import io.ngrid.node.loop.repair.Repairer;
+import io.ngrid.node.loop.repair.SnapshotGaps;
 import io.ngrid.node.loop.snapshot.RetentionCap;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
 import io.ngrid.node.rpc.Request;
@@ -47,6 +46,7 @@ import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.view.DiskHealth;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -67,10 +67,10 @@ public final class ReplicatedGroup {
     private final ApplyScheduler applier;
     private final ElementReader reader;
     private final HealthyPeers peers;
-private final Repairer repairer;
-private final BackgroundCheck check;
-private final MetadataDamage metadataDamage;
-private final SnapshotReceiver snapshots;
+    private final Repairer repairer;
+    private final BackgroundCheck check;
+    private final MetadataDamage metadataDamage;
+    private final SnapshotReceiver snapshots;
     private final @Nullable RetentionCap retention;
     private final FsyncMonitor fsyncs;
     private final StorageMonitor storage;
@@ -130,14 +130,28 @@ private final SnapshotReceiver snapshots;
         agreement = new StateAgreement(
                 self, configuration, new StateHash(initial.appliedIndex(), initial.hash()), timeoutNanos, now);
         peers = new HealthyPeers(timeoutNanos);
-GroupContext context;
+        GroupContext context;
         try {
-repairer = new Repairer(self, store, lanes, new GroupRepairHost(state, applier, host), peers, host.integrity(), limits, timeoutNanos);
-check = new BackgroundCheck(store, lanes, timeOptions.wallClock(), Objects.requireNonNull(NodeSettings.STORAGE_CHECK_INTERVAL.in(config)));
-metadataDamage = new MetadataDamage(self, store, peers, check, config.heartbeat().toNanos(), host::handleFailure);
+            repairer = new Repairer(
+                    self,
+                    store,
+                    lanes,
+                    new GroupRepairHost(state, applier, host),
+                    peers,
+                    host.integrity(),
+                    limits,
+                    timeoutNanos);
+            check = new BackgroundCheck(
+                    store,
+                    lanes,
+                    timeOptions.wallClock(),
+                    Objects.requireNonNull(NodeSettings.STORAGE_CHECK_INTERVAL.in(config)));
+            metadataDamage = new MetadataDamage(
+                    self, store, peers, check, config.heartbeat().toNanos(), host::handleFailure);
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(
-                    self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader, repairer, memory, clients);
+                    self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader,
+                    repairer, memory, clients);
             time = new Timekeeper(context, state, replicationCore, timeOptions);
             host.configured(configuration);
         } catch (RuntimeException e) {
@@ -178,7 +192,7 @@ metadataDamage = new MetadataDamage(self, store, peers, check, config.heartbeat(
         replication.handle(new ReplicationEvent.Disconnected(peer));
         agreement.disconnected(peer);
         memory.disconnected(peer);
-repairer.disconnected(peer, now);
+        repairer.disconnected(peer, now);
         if (state.role != null) {
             state.role.disconnected(peer, state.now);
         }
@@ -187,7 +201,7 @@ repairer.disconnected(peer, now);
     public void received(Member from, Message message, long now) {
         if (message instanceof Heartbeat heartbeat) {
             memory.reported(from, heartbeat.queuesMemoryMax());
-peers.onHeartbeat(from, heartbeat, now);
+            peers.onHeartbeat(from, heartbeat, now);
         }
         router.received(from, message, now);
     }
@@ -198,7 +212,7 @@ peers.onHeartbeat(from, heartbeat, now);
             state.now = now;
             state.recordContact(from);
             peers.onContact(from, now);
-election.handle(new ElectionEvent.Contact(from));
+            election.handle(new ElectionEvent.Contact(from));
         }
     }
 
@@ -291,7 +305,10 @@ election.handle(new ElectionEvent.Contact(from));
             state.role.requests.storageFull(full.orElse(null));
             state.role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : null);
         }
-        election.reportDisk(full.isPresent() || storage.isImpaired() || repairer.isStuck() || hung, hung, !hung && storage.isSaturated());
+        election.reportDisk(
+                full.isPresent() || storage.isImpaired() || repairer.isStuck() || hung,
+                hung,
+                !hung && storage.isSaturated());
         rollbacks.tick(state().configuration(), state.now);
         if (!state.degraded) {
             if (rollbacks.lacksHistory(state().configuration())) {
@@ -301,9 +318,9 @@ election.handle(new ElectionEvent.Contact(from));
         }
         if (!closed && !state.degraded) {
             applier.schedule(); // a checkpoint may evict bodies long before it ends [C2]
-check.tick(state.now);
-repairer.tick(check, state.now);
-metadataDamage.tick(configuration(), state.now);
+            check.tick(state.now);
+            repairer.tick(check, state.now);
+            metadataDamage.tick(configuration(), state.now);
         }
         if (retention != null && !closed && !state.degraded) {
             state.cappedIndex = retention.update(room.availableBytes(), state.now);
@@ -360,7 +377,7 @@ metadataDamage.tick(configuration(), state.now);
             state.role.requests.applied(applied, commands, names, state.now);
         }
         repairer.applied(applied, names);
-host.applied(applied, names);
+        host.applied(applied, names);
         replication.completeLocalCalls(commands);
     }
 
@@ -421,7 +438,7 @@ host.applied(applied, names);
         stop();
         try {
             SnapshotGaps.fill(snapshot, store, state(), state.commitIndex);
-store.install(snapshot);
+            store.install(snapshot);
         } finally {
             store.close();
         }
@@ -430,7 +447,7 @@ store.install(snapshot);
     /** Permanently stops voting, acknowledging and leading after a failure [D1]. May be called repeatedly. */
     public void degrade(long now) {
         repairer.stop();
-election.degrade(now);
+        election.degrade(now);
     }
 
     /** Stops the lanes, flushes the log and closes the files. */
@@ -480,8 +497,8 @@ election.degrade(now);
         closed = true;
         votes.cancel();
         applier.stop();
-repairer.stop();
-check.stop();
+        repairer.stop();
+        check.stop();
         lanes.stop();
     }
 

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.BodyFilter;
@@ -32,7 +32,7 @@ public final class ElementReader {
 
     private static final long RANGE_BYTES = 64 << 10;
     private static final byte[] NO_BODY = {};
-private static final long RETRY_NANOS = 100_000_000L;
+    private static final long RETRY_NANOS = 100_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(ElementReader.class);
 
     private final Bodies bodies;
@@ -156,9 +156,11 @@ private static final long RETRY_NANOS = 100_000_000L;
         private void readFromMemory() {
             while (!isComplete()) {
                 long sequence = sequences.get(found.size());
-                byte[] body = sequence == Result.Polled.RETURNED ? NO_BODY : bodies.inMemory(queue, sequence)
-                        ? bodies.read(queue, sequence)
-                        : readAhead.get(queue, sequence);
+                byte[] body = sequence == Result.Polled.RETURNED
+                        ? NO_BODY
+                        : bodies.inMemory(queue, sequence)
+                                ? bodies.read(queue, sequence)
+                                : readAhead.get(queue, sequence);
                 if (body == null) {
                     return;
                 }

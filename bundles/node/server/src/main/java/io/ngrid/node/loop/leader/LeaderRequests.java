@@ -116,7 +116,8 @@ public final class LeaderRequests {
             GridState initialState,
             Log log,
             Out out,
-            ElementReader bodies, BodyRepair repair) {
+            ElementReader bodies,
+            BodyRepair repair) {
         this.noOpIndex = noOpIndex;
         this.sessions = sessions;
         this.limiter = limiter;
@@ -379,11 +380,13 @@ public final class LeaderRequests {
     }
 
     /** Proposes a command of the leader itself, unless a transfer holds the writes. */
- public void proposeInternal(Command command) {
-  if (ready && !gate.isHolding()) { proposals.add(Proposal.internal(new UUID(0, 0), CommandCodec.encode(command))); }
- }
+    public void proposeInternal(Command command) {
+        if (ready && !gate.isHolding()) {
+            proposals.add(Proposal.internal(new UUID(0, 0), CommandCodec.encode(command)));
+        }
+    }
 
- /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
+    /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
     private void closeExpiredSessions(long now) {
         for (UUID session : sessions.pollExpired(state, now)) {
             proposals.add(Proposal.internal(session, CommandCodec.encode(new Command.CloseSession(session))));

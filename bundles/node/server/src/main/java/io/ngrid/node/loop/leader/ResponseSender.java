@@ -51,11 +51,16 @@ final class ResponseSender {
     private final LeaderRequests.Out out;
     private final ElementReader bodies;
     private final BodyRepair repair;
-private final ResultRetention retention;
+    private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
 
-    ResponseSender(SizeLimits limits, LeaderRequests.Out out, ElementReader bodies, BodyRepair repair, ResultRetention retention) {
-this.repair = repair;
+    ResponseSender(
+            SizeLimits limits,
+            LeaderRequests.Out out,
+            ElementReader bodies,
+            BodyRepair repair,
+            ResultRetention retention) {
+        this.repair = repair;
         this.limits = limits;
         this.out = out;
         this.bodies = bodies;
@@ -166,11 +171,14 @@ this.repair = repair;
                         return;
                     }
                     if (e instanceof CorruptionException) {
- repair.fetch(result.elementQueue(), rest, lost -> repaired(queue.to, session, sequence, result, from, lost));
- queue.onSent(); // other responses do not wait for the repair
- return;
-}
-if (retention.isAwaited(session, sequence)) {
+                        repair.fetch(
+                                result.elementQueue(),
+                                rest,
+                                lost -> repaired(queue.to, session, sequence, result, from, lost));
+                        queue.onSent(); // other responses do not wait for the repair
+                        return;
+                    }
+                    if (retention.isAwaited(session, sequence)) {
                         throw e; // this node is faulty [D2]; the proxy gets the same elements from another one
                     }
                     LOG.debug("the bodies of an abandoned poll were already released: {}", e.getMessage());
@@ -179,16 +187,16 @@ if (retention.isAwaited(session, sequence)) {
     }
 
     private void repaired(Member to, UUID session, long sequence, Result result, int from, List<Long> lost) {
- if (!retention.hasElements(result)) {
-  out.respond(to, new Response.Executed(session, sequence, result, List.of()));
- } else if (lost.isEmpty()) {
-  enqueue(to, queue -> sendPart(queue, session, sequence, result, from));
- } else {
-  out.respond(to, new Response.Unreadable(session, sequence, lost));
- }
- }
+        if (!retention.hasElements(result)) {
+            out.respond(to, new Response.Executed(session, sequence, result, List.of()));
+        } else if (lost.isEmpty()) {
+            enqueue(to, queue -> sendPart(queue, session, sequence, result, from));
+        } else {
+            out.respond(to, new Response.Unreadable(session, sequence, lost));
+        }
+    }
 
- /**
+    /**
      * Answers a read from a state.
      *
      * @param index the commit index that was recorded for the read [L1]
@@ -219,7 +227,9 @@ if (retention.isAwaited(session, sequence)) {
                         sendElements(queue, read, elements);
                     } else {
                         queue.respond(new Response.Answered(read.read(), answer, List.of(), index), () -> {});
-                    } }, e -> readFailed(queue, read, reasons.key(), reasons.numbers(), e));
+                    }
+                },
+                e -> readFailed(queue, read, reasons.key(), reasons.numbers(), e));
     }
 
     private void sendElements(NodeQueue queue, Request.Read read, Answer.WithBodies elements) {
@@ -234,15 +244,15 @@ if (retention.isAwaited(session, sequence)) {
     }
 
     /** The proxy repeats the read. By then the bodies are released, repaired or set aside. */
- private void readFailed(NodeQueue queue, Request.Read read, long key, List<Long> sequences, StorageException e) {
-  Response retry = new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage()));
-  if (e instanceof CorruptionException) {
-   repair.fetch(key, sequences, lost -> out.respond(queue.to, retry));
-   queue.onSent();
-  } else {
-   queue.respond(retry, () -> {});
-  }
- }
+    private void readFailed(NodeQueue queue, Request.Read read, long key, List<Long> sequences, StorageException e) {
+        Response retry = new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage()));
+        if (e instanceof CorruptionException) {
+            repair.fetch(key, sequences, lost -> out.respond(queue.to, retry));
+            queue.onSent();
+        } else {
+            queue.respond(retry, () -> {});
+        }
+    }
 
     private void enqueue(Member to, Consumer<NodeQueue> answer) {
         NodeQueue queue = queues.computeIfAbsent(to, NodeQueue::new);

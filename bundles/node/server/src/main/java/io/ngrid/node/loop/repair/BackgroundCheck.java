@@ -1,17 +1,17 @@
 package io.ngrid.node.loop.repair;
 
-import java.time.InstantSource;
-import org.slf4j.Logger;
-import java.util.concurrent.CompletableFuture;
-import io.ngrid.spi.storage.CheckProgress;
-import io.ngrid.node.loop.snapshot.BackgroundFileTask;
-import io.ngrid.spi.storage.Group;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RateLimiter;
+import io.ngrid.node.loop.snapshot.BackgroundFileTask;
+import io.ngrid.spi.storage.CheckProgress;
+import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.UnfinishedException;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads all of a group's files at a low rate, once per interval, so that damage is found while the peers still have intact copies [D8].
@@ -56,7 +56,8 @@ public final class BackgroundCheck {
         task = new BackgroundFileTask(lanes.lanes(), lanes.loop());
         rate = new RateLimiter(BYTES_PER_SECOND, now);
         progress = store.checkProgress();
-        notBeforeNanos = now + (progress.equals(CheckProgress.NONE) ? Math.min(interval.toNanos(), FIRST_DELAY.toNanos()) : 0);
+        notBeforeNanos =
+                now + (progress.equals(CheckProgress.NONE) ? Math.min(interval.toNanos(), FIRST_DELAY.toNanos()) : 0);
         savedNanos = now - SAVE_NANOS;
     }
 
@@ -72,7 +73,8 @@ public final class BackgroundCheck {
         CheckProgress.Position position = progress.position();
         if (position != null) {
             checkBefore(position);
-        } else if (Math.abs(clock.millis() - progress.startedMillis()) >= interval.toMillis()) { // the clock may have been set back
+        } else if (Math.abs(clock.millis() - progress.startedMillis())
+                >= interval.toMillis()) { // the clock may have been set back
             progress = new CheckProgress(clock.millis(), progress.completedMillis(), CheckProgress.Position.START);
         } else {
             notBeforeNanos = now + IDLE_NANOS;
@@ -118,10 +120,12 @@ public final class BackgroundCheck {
                 then.run();
             }
         }));
-        task.start(reading -> {
-            store.verifyMetadata(reading);
-            return true;
-        }, result);
+        task.start(
+                reading -> {
+                    store.verifyMetadata(reading);
+                    return true;
+                },
+                result);
         return true;
     }
 

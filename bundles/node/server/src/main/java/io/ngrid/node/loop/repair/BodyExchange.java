@@ -1,20 +1,20 @@
 package io.ngrid.node.loop.repair;
 
-import io.ngrid.spi.storage.UnfinishedException;
-import java.util.ArrayList;
-import io.ngrid.spi.message.BodyResponse;
-import io.ngrid.spi.storage.StorageException;
-import java.util.function.Consumer;
-import io.ngrid.spi.storage.Group;
 import io.ngrid.node.loop.lanes.GroupLanes;
-import java.util.ArrayDeque;
-import io.ngrid.spi.message.BodyRequest;
-import java.util.Deque;
-import java.util.Set;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
+import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches element bodies from peers, and answers their requests [D6]. A body never changes, and every applied entry is committed, so any
@@ -65,7 +65,14 @@ final class BodyExchange {
     private @Nullable InFlight inFlight;
     private long lastNumber;
 
-    BodyExchange(Group store, GroupLanes lanes, RepairHost host, HealthyPeers peers, IntegrityState integrity, int responseBytes, long timeoutNanos) {
+    BodyExchange(
+            Group store,
+            GroupLanes lanes,
+            RepairHost host,
+            HealthyPeers peers,
+            IntegrityState integrity,
+            int responseBytes,
+            long timeoutNanos) {
         this.store = store;
         this.lanes = lanes;
         this.host = host;
@@ -85,10 +92,14 @@ final class BodyExchange {
         long now = lanes.nanoTime();
         while (inFlight == null && !fetches.isEmpty()) {
             Fetch fetch = fetches.element();
-            Member next = peers.all(now).stream().filter(peer -> !fetch.asked.contains(peer) && host.canAsk(peer.node())).findFirst().orElse(null);
+            Member next = peers.all(now).stream()
+                    .filter(peer -> !fetch.asked.contains(peer) && host.canAsk(peer.node()))
+                    .findFirst()
+                    .orElse(null);
             if (next == null || fetch.wanted.isEmpty()) {
                 fetches.remove();
-                lanes.loop().execute(() -> fetch.done.accept(new Fetched(fetch.examined, fetch.wanted, fetch.answered)));
+                lanes.loop()
+                        .execute(() -> fetch.done.accept(new Fetched(fetch.examined, fetch.wanted, fetch.answered)));
             } else {
                 fetch.asked.add(next);
                 inFlight = new InFlight(next, ++lastNumber, now + timeoutNanos);
@@ -123,7 +134,10 @@ final class BodyExchange {
             if (response.examined() < fetch.wanted.size()) {
                 fetch.examined = fetch.sequences.indexOf(fetch.wanted.get((int) response.examined()));
             }
-            fetch.wanted = fetch.wanted.stream().limit(response.examined()).filter(sequence -> !supplied.contains(sequence)).toList();
+            fetch.wanted = fetch.wanted.stream()
+                    .limit(response.examined())
+                    .filter(sequence -> !supplied.contains(sequence))
+                    .toList();
             if (response.appliedIndex() >= store.checkpoints().index()) {
                 fetch.answered.add(from);
             }
@@ -142,7 +156,9 @@ final class BodyExchange {
     private BodyResponse read(BodyRequest request, long appliedIndex) {
         List<BodyResponse.Body> found = new ArrayList<>();
         int examined = 0;
-        for (long bytes = 0; examined < Math.min(request.sequences().size(), MAX_SEQUENCES) && bytes < responseBytes; examined++) {
+        for (long bytes = 0;
+                examined < Math.min(request.sequences().size(), MAX_SEQUENCES) && bytes < responseBytes;
+                examined++) {
             long sequence = request.sequences().get(examined);
             try {
                 byte[] body = store.bodies().read(request.queue(), sequence);

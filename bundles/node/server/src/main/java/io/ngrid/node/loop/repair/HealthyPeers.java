@@ -1,10 +1,10 @@
 package io.ngrid.node.loop.repair;
 
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.Heartbeat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.ngrid.spi.message.Heartbeat;
 
 /** The peers that have recently reported that they are not degraded. Event loop only. */
 public final class HealthyPeers {

@@ -6,10 +6,10 @@ import io.ngrid.spi.view.Integrity;
 public final class IntegrityState {
 
     // Event loop only.
-long repairedElements;
-long repairedFiles;
+    long repairedElements;
+    long repairedFiles;
 
-private volatile Integrity current = Integrity.NONE;
+    private volatile Integrity current = Integrity.NONE;
 
     /** Any thread. */
     public Integrity get() {

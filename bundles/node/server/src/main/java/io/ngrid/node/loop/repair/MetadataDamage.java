@@ -1,12 +1,12 @@
 package io.ngrid.node.loop.repair;
 
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.storage.FileCheck;
-import java.util.function.Predicate;
-import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.Member;
-import java.util.function.Consumer;
+import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.Group;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Decides when damage that a verification has found in the log, the vote or the checkpoint degrades the node [D8]. The running node does not
@@ -18,9 +18,9 @@ public final class MetadataDamage {
     private static final long RECHECK_NANOS = 60_000_000_000L;
 
     /** Within this many heartbeats, a voter confirms its damage, and the others learn that it is degraded. */
-private static final int TURN_HEARTBEATS = 20;
+    private static final int TURN_HEARTBEATS = 20;
 
-private final Member self;
+    private final Member self;
     private final Group store;
     private final HealthyPeers peers;
     private final BackgroundCheck check;
@@ -30,7 +30,13 @@ private final Member self;
     private long checkedNanos;
     private boolean dispensable;
 
-    public MetadataDamage(Member self, Group store, HealthyPeers peers, BackgroundCheck check, long heartbeatNanos, Consumer<Throwable> degrade) {
+    public MetadataDamage(
+            Member self,
+            Group store,
+            HealthyPeers peers,
+            BackgroundCheck check,
+            long heartbeatNanos,
+            Consumer<Throwable> degrade) {
         this.self = self;
         this.store = store;
         this.peers = peers;
@@ -44,14 +50,18 @@ private final Member self;
         checkedNanos = damaged ? checkedNanos : now;
         neededNanos = damaged && !isNeeded(configuration, now) ? neededNanos : now;
         // The voters wait for different times, because their checks can find damage in the same moment.
-        dispensable = damaged && now - neededNanos > turnNanos * (configuration.allVoters().indexOf(self) + 1);
-        if ((dispensable || now - checkedNanos >= RECHECK_NANOS) && now - checkedNanos >= turnNanos && check.verifyMetadata(this::confirm)) {
+        dispensable = damaged
+                && now - neededNanos > turnNanos * (configuration.allVoters().indexOf(self) + 1);
+        if ((dispensable || now - checkedNanos >= RECHECK_NANOS)
+                && now - checkedNanos >= turnNanos
+                && check.verifyMetadata(this::confirm)) {
             checkedNanos = now;
         }
     }
 
     private boolean isNeeded(Configuration configuration, long now) {
-        Predicate<Member> fit = voter -> peers.hasEntry(voter, store.checkpoints().index(), now);
+        Predicate<Member> fit =
+                voter -> peers.hasEntry(voter, store.checkpoints().index(), now);
         return !configuration.canElect(fit) || !configuration.canCommit(fit) || !configuration.canAcknowledge(fit);
     }
 

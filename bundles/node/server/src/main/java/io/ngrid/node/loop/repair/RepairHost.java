@@ -1,9 +1,9 @@
 package io.ngrid.node.loop.repair;
 
-import io.ngrid.node.state.GridState;
-import io.ngrid.node.command.Command;
-import io.ngrid.spi.message.Message;
 import io.ngrid.api.NodeId;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.message.Message;
 
 /** The group, as the classes of this package see it. Event loop only. */
 public interface RepairHost {

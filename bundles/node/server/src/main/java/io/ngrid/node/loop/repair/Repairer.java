@@ -1,39 +1,39 @@
 package io.ngrid.node.loop.repair;
 
-import io.ngrid.spi.storage.UnfinishedException;
-import org.slf4j.Logger;
-import io.ngrid.spi.storage.FileCheck;
-import java.util.ArrayList;
-import java.util.Collection;
-import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.storage.Repairs;
-import java.util.function.Consumer;
+import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
-import java.util.ArrayDeque;
-import io.ngrid.node.state.ReferencedBodies;
-import io.ngrid.spi.message.BodyRequest;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import io.ngrid.spi.Member;
-import java.util.List;
-import java.util.TreeSet;
-import io.ngrid.spi.message.BodyResponse;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import io.ngrid.spi.storage.Group;
 import io.ngrid.node.loop.lanes.RetryTimer;
-import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.Configuration;
 import io.ngrid.node.rpc.SizeLimits;
-import java.util.Deque;
-import java.util.Set;
-import io.ngrid.node.state.queue.QueueState;
-import org.slf4j.LoggerFactory;
 import io.ngrid.node.state.ChangedNames;
-import io.ngrid.api.NodeId;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.ReferencedBodies;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
+import io.ngrid.spi.storage.FileCheck;
+import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.spi.view.Integrity;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Repairs the damaged files of queues from the peers [D6]. It works in rounds over all such files, which repeat with a backoff while any is
@@ -65,17 +65,17 @@ public final class Repairer {
     private final IntegrityState integrity;
     private final BodyExchange exchange;
     private final SetAside setAside;
-    
+
     private final long filesRepairedBefore;
     private final RetryTimer backoff = new RetryTimer();
     private final List<Runnable> retries = new ArrayList<>();
 
     private long discoveries;
-    
-/** Whether the last unsuccessful fetch has missed a voter, and the last time at which all voters could probably be asked. */
-private boolean missedVoter;
 
-private long allVotersNanos;
+    /** Whether the last unsuccessful fetch has missed a voter, and the last time at which all voters could probably be asked. */
+    private boolean missedVoter;
+
+    private long allVotersNanos;
     private long arrivals;
     private boolean leads;
     private boolean roundRequested;
@@ -84,7 +84,15 @@ private long allVotersNanos;
     private long nextTickNanos;
     private boolean stopped;
 
-    public Repairer(Member self, Group store, GroupLanes lanes, RepairHost host, HealthyPeers peers, IntegrityState integrity, SizeLimits limits, long timeoutNanos) {
+    public Repairer(
+            Member self,
+            Group store,
+            GroupLanes lanes,
+            RepairHost host,
+            HealthyPeers peers,
+            IntegrityState integrity,
+            SizeLimits limits,
+            long timeoutNanos) {
         this.self = self;
         this.store = store;
         this.lanes = lanes;
@@ -93,9 +101,10 @@ private long allVotersNanos;
         this.integrity = integrity;
         repairs = store.repairs();
         repairs.opened(new ReferencedBodies(host.state()));
-        exchange = new BodyExchange(store, lanes, host, peers, integrity, limits.partBytes(), REQUEST_TIMEOUTS * timeoutNanos);
+        exchange = new BodyExchange(
+                store, lanes, host, peers, integrity, limits.partBytes(), REQUEST_TIMEOUTS * timeoutNanos);
         setAside = new SetAside(host, host.state());
-        
+
         filesRepairedBefore = integrity.repairedFiles;
         nextTickNanos = lanes.nanoTime();
         allVotersNanos = nextTickNanos;
@@ -148,7 +157,7 @@ private long allVotersNanos;
         List<Repairs.DamagedFile> files = repairs.files();
         if (running == null && files.isEmpty() && setAside.count() == 0) {
             completed = new Round(files);
-missedVoter = false;
+            missedVoter = false;
         } else if (running == null && (roundRequested || backoff.isDue(now))) {
             if (roundRequested) {
                 backoff.succeeded();
@@ -163,7 +172,9 @@ missedVoter = false;
     private void noteChanges(long now) {
         long found = repairs.discoveries();
         roundRequested |= found != discoveries || peers.arrivals() != arrivals || host.isLeader() != leads;
-        if (!missedVoter && votersExcept(peers.all(now)).isEmpty()) { allVotersNanos = now; }
+        if (!missedVoter && votersExcept(peers.all(now)).isEmpty()) {
+            allVotersNanos = now;
+        }
         discoveries = found;
         arrivals = peers.arrivals();
         leads = host.isLeader();
@@ -178,10 +189,16 @@ missedVoter = false;
                 integrity.repairedElements,
                 integrity.repairedFiles,
                 repairs.pendingFiles(),
-                files.stream().map(Repairs.DamagedFile::damage).filter(text -> !text.isEmpty()).findFirst().orElse(""),
+                files.stream()
+                        .map(Repairs.DamagedFile::damage)
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse(""),
                 completed.missingCount,
                 lost,
-                lost == 0 ? List.of() : allowsGaps() ? setAside.first(Integrity.MAX_LISTED) : List.copyOf(completed.missing),
+                lost == 0
+                        ? List.of()
+                        : allowsGaps() ? setAside.first(Integrity.MAX_LISTED) : List.copyOf(completed.missing),
                 lost == 0 ? List.of() : unaskedNames(),
                 other == null ? "" : other.file() + " is corrupt: " + other.note()));
     }
@@ -195,7 +212,12 @@ missedVoter = false;
 
     private List<NodeId> votersExcept(Collection<Member> members) {
         Configuration configuration = host.state().configuration();
-        return configuration == null ? List.of() : configuration.allVoters().stream().filter(voter -> !voter.equals(self) && !members.contains(voter)).map(Member::node).toList();
+        return configuration == null
+                ? List.of()
+                : configuration.allVoters().stream()
+                        .filter(voter -> !voter.equals(self) && !members.contains(voter))
+                        .map(Member::node)
+                        .toList();
     }
 
     /**
@@ -205,8 +227,12 @@ missedVoter = false;
      */
     public void demand(long queue, List<Long> sequences, Consumer<List<Long>> done) {
         Runnable repeat = () -> done.accept(List.of());
-        onLane(lanes.reader(),
-                () -> sequences.stream().filter(sequence -> repairs.lacks(queue, sequence)).limit(BodyExchange.MAX_SEQUENCES).toList(),
+        onLane(
+                lanes.reader(),
+                () -> sequences.stream()
+                        .filter(sequence -> repairs.lacks(queue, sequence))
+                        .limit(BodyExchange.MAX_SEQUENCES)
+                        .toList(),
                 lacking -> fetch(queue, lacking, fetched -> {
                     if (fetched.unavailable().size() < fetched.examined()) {
                         repeat.run();
@@ -225,8 +251,15 @@ missedVoter = false;
                 return;
             }
             // A reason only explains an element, so its loss must not make the element unreadable [Q32].
-            if (queue != QueueState.createdOf(queue) && !fetched.unavailable().isEmpty() && host.isLeader() && isFinal(fetched)) {
-                LOG.warn("event=reasons_lost node={} queue={} count={}; the elements are not affected", self.node(), QueueState.createdOf(queue), fetched.unavailable().size());
+            if (queue != QueueState.createdOf(queue)
+                    && !fetched.unavailable().isEmpty()
+                    && host.isLeader()
+                    && isFinal(fetched)) {
+                LOG.warn(
+                        "event=reasons_lost node={} queue={} count={}; the elements are not affected",
+                        self.node(),
+                        QueueState.createdOf(queue),
+                        fetched.unavailable().size());
                 fetched.unavailable().forEach(number -> repairs.supply(queue, number, LOST_REASON));
                 done.accept(new BodyExchange.Fetched(fetched.examined(), List.of(), fetched.answered()));
             } else {
@@ -238,7 +271,7 @@ missedVoter = false;
     /** Whether it is useless to wait for other voters. */
     private boolean isFinal(BodyExchange.Fetched fetched) {
         missedVoter = !votersExcept(fetched.answered()).isEmpty();
-return !missedVoter || lanes.nanoTime() - allVotersNanos >= GRACE_NANOS;
+        return !missedVoter || lanes.nanoTime() - allVotersNanos >= GRACE_NANOS;
     }
 
     /** Reads files on a lane, and continues on the event loop. A shortage repeats the step [D3]. */
@@ -280,7 +313,10 @@ return !missedVoter || lanes.nanoTime() - allVotersNanos >= GRACE_NANOS;
             } else {
                 Repairs.DamagedFile file = files.remove();
                 GridState state = host.state();
-                onLane(lanes.checkpoint(), () -> repairs.missing(file, new ReferencedBodies(state)), sequences -> start(file, sequences));
+                onLane(
+                        lanes.checkpoint(),
+                        () -> repairs.missing(file, new ReferencedBodies(state)),
+                        sequences -> start(file, sequences));
             }
         }
 
@@ -309,7 +345,11 @@ return !missedVoter || lanes.nanoTime() - allVotersNanos >= GRACE_NANOS;
                     giveUp(file, fetched);
                     nextPage(file, later, gaps + fetched.unavailable().size());
                 } else {
-                    retries.add(() -> nextPage(file, Stream.concat(fetched.unavailable().stream(), later.stream()).toList(), gaps));
+                    retries.add(() -> nextPage(
+                            file,
+                            Stream.concat(fetched.unavailable().stream(), later.stream())
+                                    .toList(),
+                            gaps));
                 }
             });
         }
@@ -327,8 +367,13 @@ return !missedVoter || lanes.nanoTime() - allVotersNanos >= GRACE_NANOS;
             onLane(lanes.checkpoint(), () -> SetAside.reinstatements(queues, store), commands -> {
                 commands.forEach(host::propose);
                 if (missingCount > completed.missingCount && host.isLeader()) {
-                    LOG.error("event=elements_damaged node={} count={} queue={} sequence={} unasked={}: no reachable member has an intact copy; see ngrid:findings",
-                            self.node(), missingCount, missing.get(0).queue(), missing.get(0).sequence(), new TreeSet<>(unasked));
+                    LOG.error(
+                            "event=elements_damaged node={} count={} queue={} sequence={} unasked={}: no reachable member has an intact copy; see ngrid:findings",
+                            self.node(),
+                            missingCount,
+                            missing.get(0).queue(),
+                            missing.get(0).sequence(),
+                            new TreeSet<>(unasked));
                 }
                 completed = this;
                 running = null;

@@ -1,18 +1,18 @@
 package io.ngrid.node.loop.repair;
 
-import io.ngrid.node.state.GridState;
 import io.ngrid.node.command.Command;
-import java.util.ArrayList;
-import java.util.Map;
-import io.ngrid.spi.view.Integrity;
-import java.util.TreeMap;
-import io.ngrid.spi.storage.StorageException;
-import io.ngrid.spi.storage.Group;
-import io.ngrid.spi.FeatureLevel;
-import java.util.Objects;
-import java.util.stream.LongStream;
+import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.view.Integrity;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** Follows the elements that the state has set aside, and decides on the leader which ones to set aside or reinstate [D7]. Event loop only. */
 final class SetAside {
@@ -52,15 +52,25 @@ final class SetAside {
     }
 
     List<QueueState> queues() {
-        return counts.keySet().stream().map(host.state()::queue).filter(Objects::nonNull).toList();
+        return counts.keySet().stream()
+                .map(host.state()::queue)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     List<Integrity.Element> first(int max) {
-        return queues().stream().flatMap(queue -> sequences(queue).limit(max).mapToObj(sequence -> new Integrity.Element(queue.settings().name(), sequence))).limit(max).toList();
+        return queues().stream()
+                .flatMap(queue -> sequences(queue)
+                        .limit(max)
+                        .mapToObj(sequence ->
+                                new Integrity.Element(queue.settings().name(), sequence)))
+                .limit(max)
+                .toList();
     }
 
     private static LongStream sequences(QueueState queue) {
-        return LongStream.iterate(queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1));
+        return LongStream.iterate(
+                queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1));
     }
 
     /**
@@ -73,9 +83,16 @@ final class SetAside {
         List<Integrity.Element> queued = new ArrayList<>();
         for (QueueState queue : state.queues().values().filter(each -> each.created() == key)) {
             List<Long> contained = sequences.stream().filter(queue::contains).toList();
-            contained.forEach(sequence -> queued.add(new Integrity.Element(queue.settings().name(), sequence)));
+            contained.forEach(sequence ->
+                    queued.add(new Integrity.Element(queue.settings().name(), sequence)));
             if (state.level() >= FeatureLevel.DAMAGED_ELEMENTS) {
-                commands(queue, contained.stream().filter(sequence -> queue.damagedFrom(sequence) != sequence).toList(), true).forEach(host::propose);
+                commands(
+                                queue,
+                                contained.stream()
+                                        .filter(sequence -> queue.damagedFrom(sequence) != sequence)
+                                        .toList(),
+                                true)
+                        .forEach(host::propose);
             }
         }
         return queued;
@@ -85,7 +102,14 @@ final class SetAside {
     static List<Command> reinstatements(List<QueueState> queues, Group store) {
         List<Command> commands = new ArrayList<>();
         for (QueueState queue : queues) {
-            commands.addAll(commands(queue, sequences(queue).filter(sequence -> isReadable(store, queue.created(), sequence)).limit(MAX_PER_ROUND).boxed().toList(), false));
+            commands.addAll(commands(
+                    queue,
+                    sequences(queue)
+                            .filter(sequence -> isReadable(store, queue.created(), sequence))
+                            .limit(MAX_PER_ROUND)
+                            .boxed()
+                            .toList(),
+                    false));
         }
         return commands;
     }
@@ -95,7 +119,8 @@ final class SetAside {
             if (store.repairs().lacks(queue, sequence)) {
                 return false;
             }
-            var unused = store.bodies().read(queue, sequence); // its file may have damage that this node has not found yet
+            var unused =
+                    store.bodies().read(queue, sequence); // its file may have damage that this node has not found yet
             return true;
         } catch (StorageException e) {
             return false;
@@ -105,7 +130,11 @@ final class SetAside {
     private static List<Command> commands(QueueState queue, List<Long> sequences, boolean damaged) {
         List<Command> commands = new ArrayList<>();
         for (int from = 0; from < sequences.size(); from += MAX_PER_COMMAND) {
-            commands.add(new Command.MarkDamaged(queue.settings().name(), queue.created(), sequences.subList(from, Math.min(sequences.size(), from + MAX_PER_COMMAND)), damaged));
+            commands.add(new Command.MarkDamaged(
+                    queue.settings().name(),
+                    queue.created(),
+                    sequences.subList(from, Math.min(sequences.size(), from + MAX_PER_COMMAND)),
+                    damaged));
         }
         return commands;
     }

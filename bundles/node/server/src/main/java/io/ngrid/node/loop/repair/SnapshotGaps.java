@@ -1,20 +1,20 @@
 package io.ngrid.node.loop.repair;
 
-import io.ngrid.spi.storage.UnfinishedException;
-import org.slf4j.Logger;
 import io.ngrid.node.state.ApplyResult;
-import java.util.Map;
-import java.util.HashMap;
-import io.ngrid.spi.storage.StorageException;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Group;
-import io.ngrid.node.state.GridState;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import java.util.Collections;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.ngrid.spi.LogEntry;
 
 /** Saves the bodies that a snapshot lacks before its installation deletes this node's files, which may hold their only intact copies [D6]. */
 public final class SnapshotGaps {
@@ -54,7 +54,9 @@ public final class SnapshotGaps {
         while (state.appliedIndex() < last) {
             for (LogEntry entry : log.entries(state.appliedIndex() + 1, PAGE_BYTES)) {
                 ApplyResult result = state.apply(entry);
-                result.bodies().forEach(change -> change.forEachNew((queue, sequence, body) -> keep(queue, sequence, body, entry.index() <= committed)));
+                result.bodies()
+                        .forEach(change -> change.forEachNew(
+                                (queue, sequence, body) -> keep(queue, sequence, body, entry.index() <= committed)));
                 state = result.state();
             }
         }
@@ -68,7 +70,10 @@ public final class SnapshotGaps {
             replayed.put(new Key(queue, sequence), body);
         } else { // a later leader may have given the sequence to another element
             String file = snapshot.keepUnconfirmed(queue, sequence, body);
-            LOG.warn("event=unconfirmed_element_kept file={}: it probably holds the damaged element {}, but its entry is not known to be committed. Check its content, and offer it again", file, sequence);
+            LOG.warn(
+                    "event=unconfirmed_element_kept file={}: it probably holds the damaged element {}, but its entry is not known to be committed. Check its content, and offer it again",
+                    file,
+                    sequence);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.snapshot;
 
-import io.ngrid.spi.storage.Shortage;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -10,6 +9,7 @@ import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
 import java.util.List;

@@ -223,8 +223,11 @@ public final class SnapshotSender {
         });
         verifyTask.start(
                 reading -> {
-                    try { snapshot.verify(reading); } catch (UnfinishedException e) { // a later attempt can succeed, so the lane has not failed
- result.completeExceptionally(e); }
+                    try {
+                        snapshot.verify(reading);
+                    } catch (UnfinishedException e) { // a later attempt can succeed, so the lane has not failed
+                        result.completeExceptionally(e);
+                    }
                     return snapshot;
                 },
                 result);

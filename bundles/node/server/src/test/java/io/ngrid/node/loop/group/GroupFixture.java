@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.group;
 
-import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -11,6 +10,7 @@ import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;

@@ -253,7 +253,7 @@ final class ActionTable {
             row("put-with-expiry", 8, PUT_EXPIRING, DISK, MAP_MEMORY),
             row("put-smaller-with-expiry", 8, new MapAction.PutWithExpiry(put('a', 1), 0, false), DISK),
             row("return-damaged", 13, new ElementAction.ReturnDamaged("q", List.of(1L))),
-row("await-lock", 12, new LockAction.Await(new LockAction.Acquire("free", DIGEST, "owner", MINUTE), true)),
+            row("await-lock", 12, new LockAction.Await(new LockAction.Acquire("free", DIGEST, "owner", MINUTE), true)),
             row("acquire-lock", 8, new LockAction.Acquire("free", DIGEST, "owner", MINUTE)),
             row("renew-lock", 8, new LockAction.Renew("held", 1, MINUTE)),
             row("release-lock", 8, new LockAction.Release("held", 1)),

@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.leader;
 
-import java.util.function.Consumer;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +110,8 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
                 applier.state(),
                 this,
                 this,
-                new ElementReader(bodies, direct, direct, direct), (queue, sequences, done) -> repairs.add(done));
+                new ElementReader(bodies, direct, direct, direct),
+                (queue, sequences, done) -> repairs.add(done));
     }
 
     /** A leader whose no-op has been applied. */
@@ -335,6 +336,6 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
         public void stop() {}
     }
 
-/** The callbacks of the repairs that the leader has started. */
-final List<Consumer<List<Long>>> repairs = new ArrayList<>();
+    /** The callbacks of the repairs that the leader has started. */
+    final List<Consumer<List<Long>>> repairs = new ArrayList<>();
 }

@@ -269,14 +269,22 @@ public record DeliveryRecord(
     }
 
     /** Whether the element is set aside [D7]. Its lease or delay runs as usual, but it does not become ready. */
-    public boolean isDamaged() { return options.damaged(); }
+    public boolean isDamaged() {
+        return options.damaged();
+    }
 
-    public DeliveryRecord withDamage(boolean damaged) { return with(options.withDamage(damaged)); }
+    public DeliveryRecord withDamage(boolean damaged) {
+        return with(options.withDamage(damaged));
+    }
 
     /** The record of a damaged element that would otherwise be ready: it is delayed without a deadline. */
-    DeliveryRecord awaitingRepair() { return waiting(Status.DELAYED, NO_DEADLINE); }
+    DeliveryRecord awaitingRepair() {
+        return waiting(Status.DELAYED, NO_DEADLINE);
+    }
 
-    public boolean awaitsRepair() { return status == Status.DELAYED && deadline == NO_DEADLINE; }
+    public boolean awaitsRepair() {
+        return status == Status.DELAYED && deadline == NO_DEADLINE;
+    }
 
     /** Whether it is ready and has a priority that affects its delivery [Q38]. */
     boolean isRanked() {

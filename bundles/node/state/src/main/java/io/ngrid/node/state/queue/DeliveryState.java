@@ -190,13 +190,13 @@ record DeliveryState(
     DeliveryState withLoaded(Records loaded) {
         Held counted = held;
         OptionIndex options = loaded.options();
-WaitIndex waits = loaded.waits();
+        WaitIndex waits = loaded.waits();
         OrderingKeys keys = ordering.editing(new Object());
         for (Node<DeliveryRecord> record : loaded) {
             counted = counted.moved(null, record.value);
             options = options.withExpiryChanged(record.key, null, record.value);
             waits = waits.withDamageChanged(record.key, null, record.value);
-keys = keys.changed(record.key, null, record.value);
+            keys = keys.changed(record.key, null, record.value);
         }
         return new DeliveryState(
                 early,

@@ -14,7 +14,9 @@ public record ElementOptions(int priority, long expires, boolean damaged) {
 
     /** Returns {@link #NONE} for the defaults, so that records without options share it. */
     public static ElementOptions of(int priority, long expires) {
-        return priority == NONE.priority && expires == NONE.expires ? NONE : new ElementOptions(priority, expires, false);
+        return priority == NONE.priority && expires == NONE.expires
+                ? NONE
+                : new ElementOptions(priority, expires, false);
     }
 
     public boolean isNone() {
@@ -22,9 +24,12 @@ public record ElementOptions(int priority, long expires, boolean damaged) {
     }
 
     ElementOptions withoutExpiry() {
-        return of(priority, DeliveryRecord.NO_DEADLINE).withDamage(damaged); }
+        return of(priority, DeliveryRecord.NO_DEADLINE).withDamage(damaged);
+    }
 
     ElementOptions withDamage(boolean changed) {
-        return changed == damaged ? this : changed ? new ElementOptions(priority, expires, true) : of(priority, expires);
+        return changed == damaged
+                ? this
+                : changed ? new ElementOptions(priority, expires, true) : of(priority, expires);
     }
 }

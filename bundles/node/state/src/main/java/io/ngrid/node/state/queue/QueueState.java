@@ -63,8 +63,9 @@ public final class QueueState {
             @Nullable String origin,
             @Nullable Provenance provenance) {
         if (head < 1 || tail < head) {
-throw new IllegalStateException("queue " + settings.name() + " would have its head at " + head + " and its tail at " + tail);
-}
+            throw new IllegalStateException(
+                    "queue " + settings.name() + " would have its head at " + head + " and its tail at " + tail);
+        }
         this.created = created;
         this.settings = settings;
         this.head = head;
@@ -257,7 +258,8 @@ throw new IllegalStateException("queue " + settings.name() + " would have its he
     }
 
     public boolean isBlocked() {
-        return isPaused() || (isStrict() && (deliveries.isBusy() || (damagedCount() > 0 && damagedFrom(0) < readyFrom(0))));
+        return isPaused()
+                || (isStrict() && (deliveries.isBusy() || (damagedCount() > 0 && damagedFrom(0) < readyFrom(0))));
     }
 
     public boolean isStrict() {
@@ -358,7 +360,11 @@ throw new IllegalStateException("queue " + settings.name() + " would have its he
     /** Omits the ready elements that must not be delivered: expired ones, and those that follow a damaged one in a strict queue. */
     public List<Long> deliverable(List<Long> sequences, long time) {
         long end = isStrict() ? damagedFrom(0) : Long.MAX_VALUE;
-        return unexpired(end == Long.MAX_VALUE ? sequences : sequences.stream().filter(sequence -> sequence < end).toList(), time);
+        return unexpired(
+                end == Long.MAX_VALUE
+                        ? sequences
+                        : sequences.stream().filter(sequence -> sequence < end).toList(),
+                time);
     }
 
     /** Omits the elements whose own time to live ends by the given time. Returns the same list if the queue has none. */
@@ -692,7 +698,9 @@ throw new IllegalStateException("queue " + settings.name() + " would have its he
 
     /** Makes an element ready again at its original position [Q5], unless it is damaged [D7]. */
     public QueueState ready(long sequence, DeliveryRecord record) {
-if (record.isDamaged()) { return withHeld(sequence, record.awaitingRepair()); }
+        if (record.isDamaged()) {
+            return withHeld(sequence, record.awaitingRepair());
+        }
         DeliveryState changed = deliveries.with(sequence, record);
         if (record.isRanked()) {
             return with(changed);
@@ -712,14 +720,19 @@ if (record.isDamaged()) { return withHeld(sequence, record.awaitingRepair()); }
 
     // ---- damaged elements [D7]
 
-    public long damagedCount() { return deliveries.records().waits().damaged().count(); }
+    public long damagedCount() {
+        return deliveries.records().waits().damaged().count();
+    }
 
     /** The lowest element at or above a sequence that is set aside; {@link Long#MAX_VALUE} if there is none. */
-    public long damagedFrom(long sequence) { return deliveries.records().waits().damaged().ceiling(sequence); }
+    public long damagedFrom(long sequence) {
+        return deliveries.records().waits().damaged().ceiling(sequence);
+    }
 
     /** Sets aside an element of this queue. */
     public QueueState setAside(long sequence) {
-        DeliveryRecord damaged = Objects.requireNonNullElse(record(sequence), DeliveryRecord.offered(0, 0)).withDamage(true);
+        DeliveryRecord damaged = Objects.requireNonNullElse(record(sequence), DeliveryRecord.offered(0, 0))
+                .withDamage(true);
         return taken(sequence, damaged.status() == DeliveryRecord.Status.READY ? damaged.awaitingRepair() : damaged);
     }
 
@@ -728,7 +741,9 @@ if (record.isDamaged()) { return withHeld(sequence, record.awaitingRepair()); }
         OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
         DeliveryRecord active = key == null ? null : record(key.active());
         QueueState after = insert(sequence, record).polled(-1);
-        return key == null || active == null || active.status() == DeliveryRecord.Status.IN_FLIGHT ? after : after.taken(key.active(), active.blocked());
+        return key == null || active == null || active.status() == DeliveryRecord.Status.IN_FLIGHT
+                ? after
+                : after.taken(key.active(), active.blocked());
     }
 
     // ---- other updates
@@ -882,7 +897,9 @@ if (record.isDamaged()) { return withHeld(sequence, record.awaitingRepair()); }
     }
 
     /** The lowest number of a stored reason at or above the given one; {@link Long#MAX_VALUE} if there is none. */
-    public long reasonFrom(long number) { return deliveries.records().reasons().live().ceiling(number); }
+    public long reasonFrom(long number) {
+        return deliveries.records().reasons().live().ceiling(number);
+    }
 
     public boolean hasReason(long number) {
         return deliveries.records().reasons().live().contains(number);
@@ -1038,7 +1055,9 @@ if (record.isDamaged()) { return withHeld(sequence, record.awaitingRepair()); }
         OrderingKeys.Key key = deliveries.ordering().get(orderingKey);
         long next = key == null ? 0 : key.next(true);
         DeliveryRecord record = key == null || next <= key.last() ? null : record(next);
-        return record != null && !record.isDamaged() && record.blockedOnlyFrom() <= now && expiry(next, record) > now ? next : 0;
+        return record != null && !record.isDamaged() && record.blockedOnlyFrom() <= now && expiry(next, record) > now
+                ? next
+                : 0;
     }
 
     /** Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. */

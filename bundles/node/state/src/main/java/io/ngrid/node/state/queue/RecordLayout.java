@@ -49,7 +49,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         row.string(record.node());
         row.number(record.orderingKey());
         // A column of zeros takes no space.
-row.number((record.options().priority() ^ ElementOptions.NONE.priority()) | (record.isDamaged() ? DAMAGED : 0));
+        row.number((record.options().priority() ^ ElementOptions.NONE.priority()) | (record.isDamaged() ? DAMAGED : 0));
         row.number(
                 record.options().expires() == DeliveryRecord.NO_DEADLINE
                         ? 0
@@ -70,7 +70,7 @@ row.number((record.options().priority() ^ ElementOptions.NONE.priority()) | (rec
         String node = row.string();
         long orderingKey = row.number();
         long options = row.number();
-long priority = (options & ~DAMAGED) ^ ElementOptions.NONE.priority();
+        long priority = (options & ~DAMAGED) ^ ElementOptions.NONE.priority();
         long expires = row.number();
         if (priority < 0 || priority > OfferOptions.MAX_PRIORITY) {
             throw new IllegalArgumentException("unknown priority " + priority);
@@ -90,7 +90,8 @@ long priority = (options & ~DAMAGED) ^ ElementOptions.NONE.priority();
                 (flags & TTL_EXEMPT) != 0,
                 letter,
                 orderingKey,
-                ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires).withDamage((options & DAMAGED) != 0),
+                ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires)
+                        .withDamage((options & DAMAGED) != 0),
                 LastError.of(
                         letter == null ? reasonNumber : 0,
                         (flags & LEASE_EXPIRED) != 0,

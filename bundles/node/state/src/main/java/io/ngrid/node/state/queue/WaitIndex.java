@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param damaged the elements that are set aside; derived from the records
  */
 record WaitIndex(SequenceSet retrying, PackedMap<Long> dueTimes, SequenceSet damaged) {
-    static final WaitIndex NONE =
-            new WaitIndex(SequenceSet.NONE, new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))), SequenceSet.NONE);
+    static final WaitIndex NONE = new WaitIndex(
+            SequenceSet.NONE, new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))), SequenceSet.NONE);
 
     long memoryBytes() {
         return retrying.memoryBytes() + dueTimes.memoryBytes() + damaged.memoryBytes();
@@ -25,16 +25,20 @@ record WaitIndex(SequenceSet retrying, PackedMap<Long> dueTimes, SequenceSet dam
     /** Accounts for a change of a record. */
     WaitIndex changed(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
         boolean retries = after != null && after.isRetrying();
-        WaitIndex index = retries == (before != null && before.isRetrying()) ? this
- : new WaitIndex(retries ? retrying.with(sequence, 1) : retrying.without(sequence, 1), dueTimes, damaged);
- return index.withDamageChanged(sequence, before, after);
- }
+        WaitIndex index = retries == (before != null && before.isRetrying())
+                ? this
+                : new WaitIndex(
+                        retries ? retrying.with(sequence, 1) : retrying.without(sequence, 1), dueTimes, damaged);
+        return index.withDamageChanged(sequence, before, after);
+    }
 
- WaitIndex withDamageChanged(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
- boolean isDamaged = after != null && after.isDamaged();
- return isDamaged == (before != null && before.isDamaged()) ? this
- : new WaitIndex(retrying, dueTimes, isDamaged ? damaged.with(sequence, 1) : damaged.without(sequence, 1));
- }
+    WaitIndex withDamageChanged(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+        boolean isDamaged = after != null && after.isDamaged();
+        return isDamaged == (before != null && before.isDamaged())
+                ? this
+                : new WaitIndex(
+                        retrying, dueTimes, isDamaged ? damaged.with(sequence, 1) : damaged.without(sequence, 1));
+    }
 
     WaitIndex withDueTime(long sequence, long time) {
         return new WaitIndex(retrying, dueTimes.with(sequence, time), damaged);

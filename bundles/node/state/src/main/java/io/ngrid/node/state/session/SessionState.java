@@ -111,7 +111,8 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
 
     /** Replaces the stored result of a sequence [D7]. */
     public SessionState amended(long sequence, Result result) {
-        return new SessionState(owner, start, floor, next, closed, results.without(sequence).with(sequence, 1, result));
+        return new SessionState(
+                owner, start, floor, next, closed, results.without(sequence).with(sequence, 1, result));
     }
 
     private static long nextFrom(long from, Set<Long> closed, StoredResults results) {
