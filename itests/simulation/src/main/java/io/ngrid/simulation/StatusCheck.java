@@ -91,7 +91,7 @@ final class StatusCheck {
             cluster.time().runFor(SAMPLE_NANOS);
             List<Expected> current = expected();
             // A node sends no heartbeats while it installs a snapshot, although it is connected.
-            if (!current.equals(expected) || cluster.monitor().logs.installs() != installs) {
+            if (!current.equals(expected) || cluster.monitor().logs.installs() != installs || isVoterReportedBehind()) {
                 expected = current;
                 since = cluster.time().now();
             }
@@ -100,7 +100,12 @@ final class StatusCheck {
         cluster.monitor().check();
     }
 
-    private void compare(Expected expected) {
+    /** That warning outlasts its cause by several seconds. */
+ private boolean isVoterReportedBehind() {
+  return running().stream().anyMatch(node -> !status(node).activity().stability().impairments().votersBehind().isEmpty());
+ }
+
+ private void compare(Expected expected) {
         NodeStatus status = running().stream()
                 .filter(node -> node.id().equals(expected.node()))
                 .map(StatusCheck::status)

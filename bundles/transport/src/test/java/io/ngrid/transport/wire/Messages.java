@@ -1,5 +1,7 @@
 package io.ngrid.transport.wire;
 
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
@@ -73,7 +75,9 @@ final class Messages {
                 new ReplicationAck(number(), new StorageId(uuid()), flag(), number(), number()),
                 new SnapshotChunk(number(), position(), number(), number(), bytes()),
                 new SnapshotAck(number(), position(), number(), SnapshotAck.Outcome.values()[random.nextInt(3)]),
-                new ClientRequest(bytes()),
+                new BodyRequest(number(), number(), List.of(number(), number())),
+new BodyResponse(number(), number(), number(), number(), List.of(new BodyResponse.Body(number(), bytes()))),
+new ClientRequest(bytes()),
                 new ClientResponse(bytes()),
                 new ManagementMessage(bytes()),
                 new ClockReport(number(), number(), number(), number(), number(), flag()),

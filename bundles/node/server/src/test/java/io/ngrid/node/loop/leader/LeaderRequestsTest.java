@@ -970,9 +970,9 @@ class LeaderRequestsTest {
         assertThat(leader.responses()).isEmpty();
     }
 
-    /** [D2] Regression: every such read was retried until it timed out, and the corrupt node remained the leader. */
+    /** [D6] Without a repair, every such read would be retried until it timed out. */
     @Test
-    void H37_corruptBodyFailsNodeButReleasedBodyDoesNot() {
+    void H37_corruptBodyStartsARepairButReleasedBodyDoesNot() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
@@ -984,8 +984,10 @@ class LeaderRequestsTest {
         leader.bodies.lost = false;
         leader.bodies.corrupt = true;
         leader.send(new Request.Read(SESSION, 2, 0, 1_000, new Query.Browse("q", 0, 1)));
-        assertThatThrownBy(leader::confirm).isInstanceOf(CorruptionException.class);
-        assertThat(leader.responses()).isEmpty();
+        leader.confirm(); assertThat(leader.responses()).isEmpty();
+assertThat(leader.repairs).hasSize(1);
+leader.repairs.get(0).accept(List.of());
+assertThat(leader.responses()).singleElement().isInstanceOf(Response.NotAnswered.class);
     }
 
     @Test
