@@ -15,6 +15,8 @@ public final class AdaptiveWindow {
     /** A connection's window can double this often from its minimum. */
     private static final int DOUBLINGS = 7;
 
+    private static final int SIZE_SMOOTHING = 8;
+
     private final long minBytes;
 
     private final long maxBytes;
@@ -22,6 +24,7 @@ public final class AdaptiveWindow {
     private final long maxTargetNanos;
     private long limit;
     private long completedBytes;
+    private long averageBytes;
 
     /** The latency without a queue. */
     private long baseNanos;
@@ -88,11 +91,13 @@ public final class AdaptiveWindow {
      */
     public void onCompleted(long bytes, long mark, long latencyNanos) {
         completedBytes += bytes;
+        averageBytes += (bytes - averageBytes) / SIZE_SMOOTHING;
         if (limit > Math.max(minBytes, bytes)) {
             minimalFrom = completedBytes;
         }
         // The base rises only if this sender had no queue, or the window would grow with its own delay.
-        if (latencyNanos < baseNanos || mark >= minimalFrom) {
+        // It ignores unusually small items, because on a slow link their latency leaves no time to transfer the others.
+        if ((latencyNanos < baseNanos || mark >= minimalFrom) && bytes >= averageBytes / 2) {
             baseNanos = latencyNanos;
         }
         long inFlight = completedBytes - mark;

@@ -91,8 +91,7 @@ class LoadMutantsTest {
                             "208",
                             "a slow leader yields to an equally slow disk",
                             LOOP + "group/FsyncMonitor.java",
-                            "outpacedWrites < MIN_SLOW_WRITES",
-                            "false"),
+                            "outpacedWrites + 1 : 0", "SLOW_WRITES : SLOW_WRITES"),
                     LINK + "leaderKeepsLeadingIfTheOtherDisksAreAlmostAsSlow"),
             new MutationCase(
                     Mutant.of(

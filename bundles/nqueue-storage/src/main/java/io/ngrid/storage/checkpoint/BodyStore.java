@@ -316,9 +316,11 @@ public final class BodyStore implements Bodies {
     Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live, QueueAppends.BetweenRounds deadline)
             throws IOException {
         checkActive(frozen);
-        repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
+        Map<Long, List<PendingBodies.Batch>> unwritten = unwritten(frozen.bounds());
+for (long number : unwritten.keySet()) { repairs.checkPresent(number, queue(number).store); }
+repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
         QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
-        LogSharing.plan(sharing, unwritten(frozen.bounds()), segments())
+        LogSharing.plan(sharing, unwritten, segments())
                 .forEach((number, runs) -> appends.add(queue(number).store, runs, 0));
         memoryBytesAtSpill = memoryBytesAtFreeze;
         appends.write(() -> {

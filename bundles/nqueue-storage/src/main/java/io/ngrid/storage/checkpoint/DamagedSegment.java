@@ -38,6 +38,9 @@ final class DamagedSegment {
     private final Consumer<DamagedSegment> onScan;
     private volatile @Nullable Scan scan;
 
+/** A read of this element from the open file has failed. So would those of later ones that seek from the same offset. */
+private volatile long unreadable = Long.MAX_VALUE;
+
     /** The intact records of the file up to a length, and of its originals. */
     private record Scan(long length, List<IntactRecords> files) {}
 
@@ -73,7 +76,7 @@ final class DamagedSegment {
 
     /** Frees the index of the intact records. The next access reads the files again. */
     void forgetScan() {
-        scan = null;
+        scan = null; unreadable = Long.MAX_VALUE;
     }
 
     private List<IntactRecords> intact() throws IOException {
@@ -124,12 +127,12 @@ final class DamagedSegment {
 
     /** A file that another program has deleted or replaced stays readable while it is open. */
     private byte @Nullable [] readOpenFile(long sequence) throws ShortageException {
-        try {
-            return segment.damage() == null ? null : segment.read(sequence);
+        long failed = unreadable;
+if (segment.damage() == null || (sequence >= failed && segment.seekOffset(sequence) == segment.seekOffset(failed))) { return null; }
+try { return segment.read(sequence);
         } catch (ShortageException e) {
             throw e;
-        } catch (IOException | CorruptionException e) {
-            return null;
+        } catch (IOException | CorruptionException e) { unreadable = sequence; return null;
         }
     }
 

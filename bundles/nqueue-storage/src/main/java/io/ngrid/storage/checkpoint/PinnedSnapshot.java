@@ -119,10 +119,9 @@ public final class PinnedSnapshot implements Snapshot {
                 throw new IOException("the file ends before offset " + lengths.get(file));
             }
             return bytes.array();
-        } catch (CorruptionException e) {
-            throw startRepair(path, e);
-        } catch (IOException e) {
-            throw file > 0 && StorageFailures.isDamage(e)
+        } catch (CorruptionException e) { throw startRepair(path, e); } catch (IOException e) {
+if (file == 0) { throw repairs.checkpointUnreadable(path, e); }
+throw  StorageFailures.isDamage(e)
                     ? startRepair(path, e)
                     : StorageFailures.of(disk, "read " + path, e);
         }
@@ -139,8 +138,7 @@ public final class PinnedSnapshot implements Snapshot {
         try {
             onFile.accept(paths.get(0));
             UnfinishedException damage = null;
-            for (Map.Entry<Long, List<ListedSegment>> queue :
-                    CheckpointFile.open(disk, paths.get(0)).queues().entrySet()) {
+            for (Map.Entry<Long, List<ListedSegment>> queue : verifyCheckpoint().entrySet()) {
                 for (ListedSegment segment : queue.getValue()) {
                     try {
                         verify(disk, bodies, queue.getKey(), segment, onFile);
@@ -160,7 +158,11 @@ public final class PinnedSnapshot implements Snapshot {
         }
     }
 
-    /** Verifies the segments that a checkpoint lists, and returns their gaps by queue. */
+    private Map<Long, List<ListedSegment>> verifyCheckpoint() {
+try { return CheckpointFile.open(disk, paths.get(0)).queues(); } catch (IOException | CorruptionException e) { throw repairs.checkpointUnreadable(paths.get(0), e); }
+}
+
+/** Verifies the segments that a checkpoint lists, and returns their gaps by queue. */
     public static Map<Long, List<Long>> verify(
             Disk disk, CheckpointFile checkpoint, String bodies, Consumer<String> onFile) throws IOException {
         Map<Long, List<Long>> gaps = new TreeMap<>();

@@ -148,9 +148,7 @@ public final class DirectoryCheck {
                 }
             } catch (StorageException e) {
                 if (e.getCause() instanceof IOException unreadable) {
-                    throw unreadable;
-                }
-                throw e;
+                    throw unreadable; } throw e.getCause() instanceof CorruptionException corruption ? corruption : e;
             }
         });
         log(log);

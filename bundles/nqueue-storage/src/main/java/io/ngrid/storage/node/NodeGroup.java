@@ -1,5 +1,6 @@
 package io.ngrid.storage.node;
 
+import java.util.ArrayList;
 import io.ngrid.api.Durability;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -60,7 +61,7 @@ public final class NodeGroup implements Group {
     private final Reserve reserve;
 
     private volatile boolean closed;
-    private volatile @Nullable FileCheck metadataDamage;
+    
 
     private NodeGroup(
             Disk disk,
@@ -133,7 +134,8 @@ public final class NodeGroup implements Group {
                     options.largeBodyBytes(),
                     index::get,
                     reserve::release);
-            bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
+            log.reportDamageTo(failure -> bodies.repairs().metadata().report(LOG, failure));
+bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
             CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
             done = true;
             return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve);
@@ -303,7 +305,7 @@ public final class NodeGroup implements Group {
 
     @Override
     public @Nullable FileCheck metadataDamage() {
-        return metadataDamage;
+        List<FileCheck> damaged = bodies.repairs().metadata().files(); return damaged.isEmpty() ? null : damaged.get(damaged.size() - 1);
     }
 
     private StorageReport verify(boolean withQueues, Consumer<String> onFile) {
@@ -323,15 +325,15 @@ public final class NodeGroup implements Group {
     }
 
     private void reportDamage(StorageReport report) {
-        FileCheck other = null;
+        List<FileCheck> others = new ArrayList<>();
         for (FileCheck file : report.files()) {
             boolean damaged = file.verdict() == FileCheck.Verdict.CORRUPT
                     && !file.content().equals(DirectoryCheck.WITH_GAPS);
             if (damaged && !bodies.repairs().report(file.file(), file.file() + " is corrupt: " + file.note())) {
-                other = file;
+                others.add(file);
             }
         }
-        metadataDamage = other;
+        bodies.repairs().verified(others);
     }
 
     @Override

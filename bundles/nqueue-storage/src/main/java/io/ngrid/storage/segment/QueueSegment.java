@@ -1,5 +1,6 @@
 package io.ngrid.storage.segment;
 
+import io.ngrid.spi.storage.MissingFileException;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -395,7 +396,15 @@ public final class QueueSegment {
         return header.size() == SegmentHeader.AFTER_UNSYNCED;
     }
 
-    public long fileSize() throws IOException {
+    /** Whether its path still names its file. */
+public boolean isPresent(Disk disk) throws IOException {
+ try { file.checkPresent(); return disk.exists(path); } catch (MissingFileException e) { return false; }
+}
+
+/** The offset from which a read seeks an element. */
+public long seekOffset(long sequence) { return offsets.floor(sequence, SegmentHeader.BYTES); }
+
+public long fileSize() throws IOException {
         return file.size();
     }
 
@@ -636,7 +645,7 @@ public final class QueueSegment {
 
     /** Reports an element of which this node has no intact copy, with the offset from which a read seeks it. */
     public CorruptionException damagedElement(long sequence) {
-        return corruption(offsets.floor(sequence, SegmentHeader.BYTES), "element " + sequence + " is damaged");
+        return corruption(seekOffset(sequence), "element " + sequence + " is damaged");
     }
 
     /** Receives the elements of a segment. */

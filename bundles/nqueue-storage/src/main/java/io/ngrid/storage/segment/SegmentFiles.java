@@ -225,7 +225,13 @@ public final class SegmentFiles {
             }
         }
 
-        /**
+        @Override
+public void checkPresent() throws IOException {
+ DiskFile file = acquireIfOpen();
+ if (file != null) { try { file.checkPresent(); } finally { release(false); } }
+}
+
+/**
          * An evicted file is already durable. Reopening it could hit a shortage, which would count as a failed fsync.
          */
         @Override

@@ -99,9 +99,10 @@ final class LogTail {
         return low;
     }
 
-    List<LogEntry> entries(long fromIndex, long maxBytes) {
+    /** Returns nothing if the log has just compacted the entries because they are damaged [D8]. */
+List<LogEntry> entries(long fromIndex, long maxBytes) {
         if (fromIndex < readerEnd) {
-            List<LogEntry> entries = log.entries(fromIndex, (int) Math.min(maxBytes, Integer.MAX_VALUE));
+            List<LogEntry> entries = log.entriesUnlessDamaged(fromIndex, (int) Math.min(maxBytes, Integer.MAX_VALUE));
             int valid = (int) Math.min(entries.size(), readerEnd - fromIndex);
             return List.copyOf(entries.subList(0, valid));
         }

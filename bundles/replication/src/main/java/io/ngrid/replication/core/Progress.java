@@ -313,7 +313,10 @@ final class Progress {
         // With several requests in a window, the link stays busy while the follower flushes one of them.
         long batchBytes = Math.max(window.limit() / 4, ReplicationOptions.MIN_IN_FLIGHT_BYTES);
         List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
-        long bytes = 0;
+        if (entries.isEmpty()) {
+ skipCompacted(); probeInFlight = true; sendEmpty(commitIndex, out, nowNanos); return;
+}
+long bytes = 0;
         for (LogEntry entry : entries) {
             bytes += entry.size();
         }

@@ -79,7 +79,7 @@ public interface Group extends AutoCloseable {
     /** Like {@link #verify}, without the files of queues. */
     void verifyMetadata(Consumer<String> reading);
 
-    /** The damage that the latest verification has found outside the files of queues, or null. Thread-safe. */
+    /** The damage that a verification or a reader has found outside the files of queues, or null. Thread-safe. */
     @Nullable
     FileCheck metadataDamage();
 

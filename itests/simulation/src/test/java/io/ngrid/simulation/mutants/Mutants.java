@@ -527,8 +527,7 @@ public final class Mutants {
                     "78",
                     "a paused queue still delivers",
                     STATE + "queue/QueueState.java",
-                    "return isPaused() ||",
-                    "return false ||"),
+                    "return isPaused()\n", "return false\n"),
             Mutant.of(
                     "79",
                     "a pause is left out of the checkpoint",

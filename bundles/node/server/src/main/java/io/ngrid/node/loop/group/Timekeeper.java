@@ -201,7 +201,7 @@ public final class Timekeeper {
                 high = middle;
             }
         }
-        List<LogEntry> first = low > high ? List.of() : log.entries(low, 1);
+        List<LogEntry> first = low > high ? List.of() : log.entriesUnlessDamaged(low, 1);
         return first.isEmpty() ? null : EpochStart.of(first.get(0));
     }
 

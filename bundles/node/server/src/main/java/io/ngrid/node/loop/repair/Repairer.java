@@ -1,5 +1,9 @@
 package io.ngrid.node.loop.repair;
 
+import java.util.UUID;
+import java.util.Map;
+import java.util.TreeMap;
+import io.ngrid.node.command.Command;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
@@ -68,6 +72,7 @@ public final class Repairer {
 
     private final long filesRepairedBefore;
     private final RetryTimer backoff = new RetryTimer();
+private final RetryTimer renewal = new RetryTimer();
     private final List<Runnable> retries = new ArrayList<>();
 
     private long discoveries;
@@ -153,8 +158,7 @@ public final class Repairer {
         List<Runnable> due = List.copyOf(retries);
         retries.clear();
         due.forEach(Runnable::run);
-        noteChanges(now);
-        List<Repairs.DamagedFile> files = repairs.files();
+        noteChanges(now); renewCheckpoint(now); List<Repairs.DamagedFile> files = repairs.files();
         if (running == null && files.isEmpty() && setAside.count() == 0) {
             completed = new Round(files);
             missedVoter = false;
@@ -169,7 +173,15 @@ public final class Repairer {
         publish(files, check);
     }
 
-    private void noteChanges(long now) {
+    /** An idle leader needs one more entry to replace a damaged checkpoint. Closing an unknown session has no other effect. */
+private void renewCheckpoint(long now) {
+ if (!repairs.isCheckpointDamaged()) { renewal.succeeded(); } else if (leads && renewal.isDue(now) && host.state().appliedIndex() == store.checkpoints().index()) {
+   renewal.failed(now);
+   host.propose(new Command.CloseSession(new UUID(0, 0)));
+ }
+}
+
+private void noteChanges(long now) {
         long found = repairs.discoveries();
         roundRequested |= found != discoveries || peers.arrivals() != arrivals || host.isLeader() != leads;
         if (!missedVoter && votersExcept(peers.all(now)).isEmpty()) {
@@ -192,8 +204,7 @@ public final class Repairer {
                 files.stream()
                         .map(Repairs.DamagedFile::damage)
                         .filter(text -> !text.isEmpty())
-                        .findFirst()
-                        .orElse(""),
+                        .findFirst().orElse(repairs.isCheckpointDamaged() ? "the checkpoint is damaged, and will be replaced after the next write" : ""),
                 completed.missingCount,
                 lost,
                 lost == 0
@@ -258,8 +269,7 @@ public final class Repairer {
                 LOG.warn(
                         "event=reasons_lost node={} queue={} count={}; the elements are not affected",
                         self.node(),
-                        QueueState.createdOf(queue),
-                        fetched.unavailable().size());
+                        host.state().queues().values().find(each -> each.created() == QueueState.createdOf(queue)).map(each -> each.settings().name()).getOrElse("(deleted)"), fetched.unavailable().size());
                 fetched.unavailable().forEach(number -> repairs.supply(queue, number, LOST_REASON));
                 done.accept(new BodyExchange.Fetched(fetched.examined(), List.of(), fetched.answered()));
             } else {
@@ -299,6 +309,7 @@ public final class Repairer {
         private long unavailable;
 
         private long missingCount;
+private final Map<String, Long> missingByQueue = new TreeMap<>();
         private final List<Integrity.Element> missing = new ArrayList<>();
 
         Round(List<Repairs.DamagedFile> files) {
@@ -357,7 +368,7 @@ public final class Repairer {
         private void giveUp(Repairs.DamagedFile file, BodyExchange.Fetched fetched) {
             List<Integrity.Element> queued = setAside.unavailable(file.queue(), fetched.unavailable());
             unavailable += fetched.unavailable().size();
-            missingCount += queued.size();
+            missingCount += queued.size(); queued.forEach(element -> missingByQueue.merge(element.queue(), 1L, Long::sum));
             missing.addAll(queued.subList(0, Math.min(queued.size(), Integrity.MAX_LISTED - missing.size())));
             unasked.addAll(votersExcept(fetched.answered()));
         }
@@ -368,11 +379,10 @@ public final class Repairer {
                 commands.forEach(host::propose);
                 if (missingCount > completed.missingCount && host.isLeader()) {
                     LOG.error(
-                            "event=elements_damaged node={} count={} queue={} sequence={} unasked={}: no reachable member has an intact copy; see ngrid:findings",
+                            "event=elements_damaged node={} count={} queues={} unasked={}: no reachable member has an intact copy; see ngrid:findings",
                             self.node(),
                             missingCount,
-                            missing.get(0).queue(),
-                            missing.get(0).sequence(),
+                            missingByQueue,
                             new TreeSet<>(unasked));
                 }
                 completed = this;
