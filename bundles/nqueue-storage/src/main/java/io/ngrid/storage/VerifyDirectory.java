@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import java.util.ArrayList;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.storage.FileCheck;
@@ -47,9 +48,10 @@ public final class VerifyDirectory {
         }
         Progress progress = new Progress(onTerminal, err);
         try {
-            StorageReport report = verify(UserPaths.of(arguments[0]), progress);
+            List<String> warnings = new ArrayList<>();
+            StorageReport report = verify(UserPaths.of(arguments[0]), progress, warnings::add);
             progress.clear();
-            print(report, out);
+            print(report, warnings, out);
             return report.corrupt() == 0;
         } catch (IOException | IllegalArgumentException | UnfinishedException e) {
             progress.clear();
@@ -58,14 +60,14 @@ public final class VerifyDirectory {
         }
     }
 
-    private static StorageReport verify(Path directory, Consumer<String> onFile) throws IOException {
+    private static StorageReport verify(Path directory, Consumer<String> onFile, Consumer<String> warnings) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + (Files.exists(directory) ? " is a file" : " does not exist")
                     + ": specify a node's data directory");
         }
         try (NioDisk disk = NioDisk.readOnly(directory)) {
             if (disk.exists(Manifest.NAME)) {
-                return new StorageReport(BackupCheck.files(disk, onFile));
+                return new StorageReport(BackupCheck.filesWithCounts(disk, onFile, warnings));
             }
             if (!DirectoryCheck.isNodeDirectory(disk)) {
                 boolean isQueue = disk.exists(QueueCore.CURSOR);
@@ -80,7 +82,7 @@ public final class VerifyDirectory {
         }
     }
 
-    private static void print(StorageReport report, PrintStream out) {
+    private static void print(StorageReport report, List<String> warnings, PrintStream out) {
         int[] widths = COLUMNS.stream().mapToInt(String::length).toArray();
         List<List<String>> rows =
                 report.files().stream().map(VerifyDirectory::row).toList();
@@ -91,10 +93,13 @@ public final class VerifyDirectory {
         }
         print(COLUMNS, widths, out);
         rows.forEach(row -> print(row, widths, out));
+        boolean isBackup = report.files().get(0).file().equals(Manifest.NAME);
         if (report.corrupt() > 0) {
-            boolean isBackup = report.files().get(0).file().equals(Manifest.NAME);
-            out.println(isBackup ? "This backup cannot be restored. Use another one." : StorageReport.WAYS_OUT);
+            out.println(isBackup
+                    ? "This backup is damaged. Use another one, or salvage its intact data with bin/ngrid-export."
+                    : report.advice(false));
         }
+        warnings.forEach(warning -> out.println(Printable.of(warning)));
         out.println(report.summary());
     }
 

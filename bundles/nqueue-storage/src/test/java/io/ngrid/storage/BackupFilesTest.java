@@ -67,7 +67,7 @@ class BackupFilesTest {
                     "ngrid",
                     Instant.EPOCH,
                     0,
-                    state -> List.of("queue q = 50"),
+                    (state, gaps) -> List.of("queue q = 50"),
                     listener);
             return BackupWriter.write(disk, snapshot, OWNER, order);
         }

@@ -216,4 +216,14 @@ class VerifyDirectoryTest {
                 .asString()
                 .startsWith("verify: FAILED a\\u001b[31m\\nverify: OK\\u202eb does not exist");
     }
+
+    @Test
+    void advisesAStartIfOnlyQueueFilesAreDamaged() throws Exception {
+        try (Stream<Path> files = Files.walk(data)) {
+            Files.delete(files.filter(file -> file.toString().endsWith(".seg")).findFirst().orElseThrow());
+        }
+        Result result = verify(data);
+        assertThat(result.exit).isEqualTo(1);
+        assertThat(String.join(" ", result.lines)).contains("Start it", "ngrid:findings").doesNotContain("aside");
+    }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.architecture;
 
+import io.ngrid.spi.view.HealthCheck;
 import static io.ngrid.architecture.OperatorShell.printed;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,13 +106,21 @@ class DamageConditionsTest {
         damage(alone, "dead", "second", "third");
         alone.view.verify();
         String advice = awaitFinding(alone, "element-damaged", "sequences 2, 3").advice();
-        alone.awaitFinding("element-damaged", "orders.dlq");
+        String deadAdvice = awaitFinding(alone, "element-damaged", "orders.dlq").advice();
+        assertThat(OperatorShell.refusal(alone.management, "ngrid:log-verify")).contains("keeps serving", "ngrid:findings");
+        assertThat(run(alone, "ngrid:queue-info orders")).containsPattern("Damaged +\\| 3");
+        assertThat(run(alone, "ngrid:queue-info --json orders")).contains("\"damaged\":3");
+        assertThat(run(alone, "ngrid:status")).contains("1 in orders.dlq");
+        assertThat(run(alone, "ngrid:node-stats --json")).contains("integrity", "repairedElements", "repairedFiles");
+        assertThat(alone.management.monitoring().checks()).contains(new HealthCheck(false, "deadletters", "1"));
         QueueOperations queues = alone.management.queues(new Actor("alice", Actor.Channel.JMX));
         assertThatThrownBy(() -> queues.deleteDamagedElements("orders", 2))
                 .hasMessageContaining("has 3 damaged elements");
 
-        run(alone, "ngrid:element-delete orders 2");
-        run(alone, printed(advice, "element-delete-damaged"));
+        run(alone, printed(deadAdvice, "element-delete"));
+        assertThat(run(alone, "ngrid:check")).contains("WARN element-damaged orders;");
+        assertThat(run(alone, printed(advice, "element-delete-damaged"))).contains("deleted 2 damaged elements");
+        assertThat(run(alone, "ngrid:element-delete-damaged --force orders")).contains("deleted 0 damaged elements");
 
         assertThat(alone.view.events())
                 .map(ClusterEvent::result)
@@ -122,8 +131,10 @@ class DamageConditionsTest {
         alone.awaitEndOf("element-damaged");
 
         destroyVote(alone.disk);
-        alone.view.verify();
+        assertThat(OperatorShell.refusal(alone.management, "ngrid:log-verify")).contains(". Take a backup now");
         alone.awaitFinding("storage-unrepairable", "node-1");
+        assertThat(run(alone, "ngrid:check")).contains("WARN storage-unrepairable node-1");
+        assertThat(run(alone, "ngrid:check --ready")).doesNotContain("WARN");
     }
 
     @Test
@@ -208,8 +219,8 @@ class DamageConditionsTest {
                 .orElseThrow();
     }
 
-    private static void run(WatchedNode node, String command) throws Exception {
-        OperatorShell.run(node.management, command);
+    private static String run(WatchedNode node, String command) throws Exception {
+        return OperatorShell.run(node.management, command);
     }
 
     private WatchedNode start(int number, MemoryDisk disk) throws IOException {

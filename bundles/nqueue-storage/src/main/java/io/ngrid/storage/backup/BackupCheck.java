@@ -1,5 +1,10 @@
 package io.ngrid.storage.backup;
 
+import io.ngrid.spi.storage.Backup;
+import io.ngrid.storage.segment.QueueSegment;
+import java.util.LinkedHashMap;
+import io.ngrid.storage.checkpoint.CheckpointFile;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -50,6 +55,55 @@ public final class BackupCheck {
         return results;
     }
 
+    /**
+     * As {@link #files}, but also reads the intact files again to count their records.
+     *
+     * @param warnings told about the elements that the backup was written without
+     */
+    public static List<FileCheck> filesWithCounts(Disk disk, Consumer<String> onFile, Consumer<String> warnings)
+            throws IOException {
+        Map<String, FileCheck> results = new LinkedHashMap<>();
+        files(disk, onFile).forEach(file -> results.put(file.file(), file));
+        for (FileCheck file : List.copyOf(results.values())) {
+            if (file.verdict() == Verdict.OK && file.content().equals(MANIFEST)) {
+                Manifest.read(disk).content().stream()
+                        .filter(line -> line.startsWith(Backup.LACKS))
+                        .forEach(line -> warnings.accept("INCOMPLETE: this backup " + line + "."));
+            } else if (file.verdict() == Verdict.OK && file.content().equals("checkpoint")) {
+                try {
+                    CheckpointFile checkpoint = CheckpointFile.open(disk, file.file());
+                    results.put(file.file(), counted(file, checkpoint.blocks(), ""));
+                    countElements(disk, checkpoint, results, onFile);
+                } catch (CorruptionException e) {
+                    results.put(e.file(), new FileCheck(e.file(), "records", 0, 0, Verdict.CORRUPT, e.detail()));
+                }
+            }
+        }
+        return List.copyOf(results.values());
+    }
+
+    private static void countElements(
+            Disk disk, CheckpointFile checkpoint, Map<String, FileCheck> results, Consumer<String> onFile)
+            throws IOException {
+        for (Map.Entry<Long, List<ListedSegment>> queue : checkpoint.queues().entrySet()) {
+            String directory = "queues/" + queue.getKey();
+            for (ListedSegment listed : queue.getValue()) {
+                FileCheck file = results.get(Segments.path(directory, listed.name()));
+                if (file != null && file.verdict() == Verdict.OK) {
+                    onFile.accept(file.file());
+                    QueueSegment.Content content = QueueSegment.verify(disk, directory, queue.getKey(), listed);
+                    int gaps = content.gaps().size();
+                    String note = gaps == 0 ? "" : "written without " + gaps + " of its elements";
+                    results.put(file.file(), counted(file, content.elements() - gaps, note));
+                }
+            }
+        }
+    }
+
+    private static FileCheck counted(FileCheck file, long records, String note) {
+        return new FileCheck(file.file(), file.content(), records, file.bytes(), file.verdict(), note);
+    }
+
     private static FileCheck check(Disk disk, String name, String expected) throws IOException {
         String content = name.endsWith(".seg") ? "elements" : "checkpoint";
         if (!disk.exists(name)) {
@@ -75,7 +129,7 @@ public final class BackupCheck {
             return new FileCheck(
                     name,
                     content,
-                    1,
+                    0,
                     size,
                     matches ? Verdict.OK : Verdict.CORRUPT,
                     matches ? "" : "the file is modified or incomplete: its SHA-256 does not match " + Manifest.NAME);

@@ -130,7 +130,7 @@ public final class BackupWriter {
                     e.file(), e.offset(), e.detail() + ", or the node's own file is damaged: see ngrid:log-verify");
         }
         List<String> content = List.copyOf(request.describer()
-                .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state())));
+                .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state()), gaps));
         LogPosition at = new LogPosition(snapshot.epoch(), snapshot.index());
         new Manifest(identity, request.cluster(), at, request.taken().toString(), request.logTime(), content, files)
                 .write(disk);

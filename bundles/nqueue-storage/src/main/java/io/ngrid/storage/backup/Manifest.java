@@ -1,5 +1,6 @@
 package io.ngrid.storage.backup;
 
+import io.ngrid.spi.storage.Backup;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Digests;
@@ -133,7 +134,7 @@ public record Manifest(
             }
         }
         List<String> content = lines.stream()
-                .filter(line -> line.matches("# (queue|map) .*"))
+                .filter(line -> line.matches("# (queue|map) .*") || line.startsWith("# " + Backup.LACKS))
                 .map(line -> line.substring(2))
                 .toList();
         try {

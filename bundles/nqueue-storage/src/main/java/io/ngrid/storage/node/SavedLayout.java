@@ -139,9 +139,19 @@ final class SavedLayout {
         }
     }
 
+    /** Replaces the earlier reports about the checkpoint with one that also states the consequence. */
     private void lose(String path) {
         lostCheckpoint = path;
-        report(path, "without the checkpoint, the maps and the names and states of the queues are lost", Scope.STATE);
+        String file = disk.root() + "/" + path;
+        List<Damage> earlier = damage.stream()
+                .filter(each -> List.of(path, file).contains(each.cause().file()))
+                .toList();
+        damage.removeAll(earlier);
+        CorruptionException cause = earlier.isEmpty()
+                ? new CorruptionException(file, 0, "the file is missing")
+                : earlier.get(earlier.size() - 1).cause();
+        String detail = cause.detail() + "; without the checkpoint, the maps and the names and states of the queues are lost";
+        damage.add(new Damage(new CorruptionException(file, cause.offset(), detail), Scope.STATE));
     }
 
     private boolean logContinues(String checkpointPath) throws IOException {

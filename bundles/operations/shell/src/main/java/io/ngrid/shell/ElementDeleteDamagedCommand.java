@@ -23,7 +23,7 @@ public final class ElementDeleteDamagedCommand extends ConfirmedCommand {
         confirm(
                 "Delete the " + damaged.countText() + " of queue " + queue
                         + (damaged.count() == 0 ? "" : " (" + damaged.remark() + ")"),
-                () -> out.note(
+                () -> out.print(
                         queues().deleteDamagedElements(queue, damaged.count()).text()),
                 out);
     }

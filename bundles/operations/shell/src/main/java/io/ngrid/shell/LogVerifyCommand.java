@@ -13,7 +13,7 @@ public final class LogVerifyCommand extends TableCommand {
         StorageReport report = cluster().verify();
         report(out, report, NodeTables.files(report));
         if (report.corrupt() > 0) {
-            throw new IllegalStateException(report.summary() + ". " + StorageReport.WAYS_OUT);
+            throw new IllegalStateException(report.summary() + ". " + report.advice(true));
         }
         if (!isJson()) {
             out.print(report.summary());

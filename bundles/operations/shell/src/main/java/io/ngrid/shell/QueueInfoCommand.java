@@ -36,7 +36,12 @@ public final class QueueInfoCommand extends TableCommand {
             return;
         }
         // The local figures come first, because the other tables need a leader.
-        print(out, QueueTables.details(status));
+        Table details = QueueTables.details(status);
+        long damaged = damaged(status);
+        if (damaged > 0) {
+            details.row("Damaged", new Cell(String.valueOf(damaged), damaged + ", counted as delayed or dead: see ngrid:findings"));
+        }
+        print(out, details);
         if (hasDeliveries()) {
             if (isForTerminal(out)) {
                 out.print("");
@@ -47,6 +52,11 @@ public final class QueueInfoCommand extends TableCommand {
                 note(out, "All elements in flight: ngrid:element-list --state in-flight " + queue);
             }
         }
+    }
+
+    private long damaged(NodeStatus.QueueView status) {
+        NodeStatus.DeliveryView deliveries = status.deliveries();
+        return deliveries.delayed() + deliveries.dead() == 0 ? 0 : queues().damagedElements(queue).count();
     }
 
     private boolean hasDeliveries() {
@@ -68,6 +78,7 @@ public final class QueueInfoCommand extends TableCommand {
         json.put("deliveries", status.deliveries());
         json.put("held", hasDeliveries() ? queues().held(queue) : List.of());
         json.put("deadLetters", hasDeliveries() ? queues().deadLetters(queue, 0, max) : List.of());
+        json.put("damaged", damaged(status));
         return json;
     }
 }

@@ -117,8 +117,8 @@ final class StatusTable {
     /** Summarizes the non-empty dead letter queues. */
     private static String deadLetters(NodeStatus status) {
         return status.deadLetterQueues().stream()
-                .filter(queue -> queue.size() > 0)
-                .map(queue -> queue.size() + " in " + queue.name())
+                .filter(queue -> queue.readyOrDelayed() > 0)
+                .map(queue -> queue.readyOrDelayed() + " in " + queue.name())
                 .collect(Collectors.joining(", "));
     }
 }

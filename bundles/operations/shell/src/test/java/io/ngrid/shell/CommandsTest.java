@@ -119,7 +119,11 @@ class CommandsTest {
                     if (results.get(name) instanceof RuntimeException failure) {
                         throw failure;
                     }
-                    return results.get(name);
+                    return results.getOrDefault(name, switch (name) {
+                        case "allFindings" -> List.of();
+                        case "damagedElements" -> new DamagedElements(0, List.of());
+                        default -> null;
+                    });
                 }));
     }
 

@@ -1,5 +1,6 @@
 package io.ngrid.spi.storage;
 
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,10 +32,11 @@ public record BackupRequest(
          * Describes a state.
          *
          * @param state the state
-         * @return one line per queue and map, such as {@code queue orders = 12000}
+         * @param gaps see {@link Backup#gaps}
+         * @return one line per queue and map, such as {@code queue orders = 12000}, and any line with {@link Backup#LACKS}
          * @throws IOException from {@code state}
          */
-        List<String> describe(Checkpoints.Loaded state) throws IOException;
+        List<String> describe(Checkpoints.Loaded state, Map<Long, List<Long>> gaps) throws IOException;
     }
 
     /** Receives the progress of a backup after each chunk of 1 MiB. */

@@ -18,7 +18,7 @@ public record StorageReport(List<FileCheck> files) {
                     + " start this node on an older copy, which lacks its later votes and acknowledgements.";
 
     /** Advice on corruption in either case. */
-    public static final String WAYS_OUT = "Do not delete the directory: it may have the last copy of some data. "
+    private static final String WAYS_OUT = "Do not delete the directory: it may have the last copy of some data. "
             + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
 
     /** Copies the list. */
@@ -45,5 +45,28 @@ public record StorageReport(List<FileCheck> files) {
     public String summary() {
         return (corrupt() == 0 ? "verify: OK" : "verify: CORRUPT corrupt=" + corrupt()) + " files=" + files.size()
                 + " bytes=" + files.stream().mapToLong(FileCheck::bytes).sum();
+    }
+
+    /**
+     * Tells an operator what to do about the corrupt files of a node.
+     *
+     * @param running whether the node is running
+     * @return the advice
+     */
+    public String advice(boolean running) {
+        boolean onlyQueues = files.stream()
+                .filter(file -> file.verdict() == FileCheck.Verdict.CORRUPT)
+                .allMatch(file -> file.file().contains("/queues/"));
+        if (onlyQueues) {
+            return "Only queue files are damaged, so leave the directory in place. The node "
+                    + (running ? "keeps serving" : "starts, serves")
+                    + " and repairs them itself. "
+                    + (running ? "Run" : "Start it, run ngrid:log-verify to begin the repair, and then run")
+                    + " ngrid:findings, which names any element without an intact copy.";
+        }
+        return running
+                ? "Take a backup now with ngrid:backup. Do not restart the node or delete its directory, which may have"
+                        + " the last copy of some data. Then follow the advice of ngrid:findings."
+                : WAYS_OUT;
     }
 }

@@ -33,7 +33,7 @@ public record HealthCheck(boolean ok, String name, String summary, String reason
         boolean serves = status.state() == NodeState.LEADER || status.state() == NodeState.FOLLOWER;
         NodeStatus.QuorumView quorums = status.quorums();
         long deadLetters = status.deadLetterQueues().stream()
-                .mapToLong(NodeStatus.QueueView::size)
+                .mapToLong(NodeStatus.QueueView::readyOrDelayed)
                 .sum();
         return List.of(
                 new HealthCheck(serves, "state", status.state().name(), status.reason()),

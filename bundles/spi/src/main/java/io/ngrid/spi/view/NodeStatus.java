@@ -478,6 +478,11 @@ public record NodeStatus(
             double takenPerSecond,
             boolean paused,
             String displayName) {
+        /** Counts the elements that no consumer holds, including those that are set aside as damaged. */
+        public long readyOrDelayed() {
+            return size + deliveries.delayed();
+        }
+
         /** Creates the view of a queue that applications know by its name. */
         public QueueView(
                 String name,

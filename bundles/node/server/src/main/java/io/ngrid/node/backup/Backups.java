@@ -102,12 +102,12 @@ public final class Backups {
         long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
         LOG.info(
                 "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
-        String gaps = BackupGaps.describe(backup, engine.state());
+        String gaps = backup.content().stream().filter(line -> line.startsWith(Backup.LACKS)).findAny().orElse("");
         return (gaps.isEmpty()
                         ? target + " holds everything"
-                        : "INCOMPLETE: " + target + " lacks " + gaps + ". It holds everything else")
+                        : "INCOMPLETE: " + target + " " + gaps + " (see ngrid:findings). It holds everything else")
                 + " up to entry " + backup.position().epoch() + ":"
-                + backup.position().index() + ": " + String.join(", ", backup.content()) + "; " + backup.bytes()
+                + backup.position().index() + ": " + backup.content().stream().filter(line -> !line.equals(gaps)).collect(Collectors.joining(", ")) + "; " + backup.bytes()
                 + " bytes in " + seconds + " s";
     }
 
@@ -158,7 +158,7 @@ public final class Backups {
                         config.cluster(),
                         Instant.now().truncatedTo(ChronoUnit.SECONDS),
                         logTime,
-                        Backups::describe,
+                        (checkpoint, gaps) -> describe(checkpoint, new BackupGaps(gaps, engine.state())),
                         throttle(copy, step))));
         try {
             return await(written, copy, progress);
@@ -287,17 +287,18 @@ public final class Backups {
         return e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
     }
 
-    private static List<String> describe(Checkpoints.Loaded checkpoint) throws IOException {
+    private static List<String> describe(Checkpoints.Loaded checkpoint, BackupGaps gaps) throws IOException {
         StateSummary contents = StateSummary.read(checkpoint.state());
         List<String> lines = new ArrayList<>();
         for (StateSummary.Part queue : contents.queues()) {
             if (Names.isTopic(queue.name())) {
                 lines.add("topic " + Names.unqualified(queue.name()));
             } else if (!Names.isTemporary(queue.name())) {
-                lines.add("queue " + queue.name() + " = " + queue.size());
+                lines.add("queue " + queue.name() + " = " + Math.max(0, queue.size() - gaps.count(queue.name())));
             }
         }
         contents.maps().forEach(map -> lines.add("map " + map.name() + " = " + map.size()));
+        gaps.describe().ifPresent(text -> lines.add(Backup.LACKS + text));
         return lines;
     }
 

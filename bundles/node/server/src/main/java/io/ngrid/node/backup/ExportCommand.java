@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExportCommand {
     private static final String USAGE =
-            "usage: ngrid-export [--queue NAME | --queue topic:NAME | --map NAME] [--classpath JARS] [--checkpoint]"
+            "usage: ngrid-export [--queue NAME | --queue topic:NAME | --map NAME] [--sequence N] [--classpath JARS] [--checkpoint]"
                     + " [DIRECTORY], where DIRECTORY is a backup, or the data directory of a node that is not running";
 
     private ExportCommand() {}
@@ -42,7 +42,7 @@ public final class ExportCommand {
     static boolean run(String[] arguments, OutputStream out, PrintStream err) {
         try {
             Arguments parsed =
-                    Arguments.of(arguments, Set.of("--queue", "--map", "--classpath"), Set.of("--checkpoint"));
+                    Arguments.of(arguments, Set.of("--queue", "--map", "--sequence", "--classpath"), Set.of("--checkpoint"));
             String directory = parsed.positional(0, System.getProperty("ngrid.data"));
             if (directory == null || parsed.positionals().size() > 1) {
                 throw new IllegalArgumentException(USAGE);
@@ -54,7 +54,15 @@ public final class ExportCommand {
                     !parsed.has("--checkpoint"),
                     classes(parsed.option("--classpath")),
                     note -> err.println(Printable.of(note)));
-            boolean complete = export.run(UserPaths.of(directory), selection, out);
+            String sequence = parsed.option("--sequence");
+            boolean complete = true;
+            if (sequence == null) {
+                complete = export.run(UserPaths.of(directory), selection, out);
+            } else if (selection.map() == null && sequence.matches("[1-9][0-9]{0,17}")) {
+                export.runForElement(UserPaths.of(directory), selection, Long.parseLong(sequence), out);
+            } else {
+                throw new IllegalArgumentException("--sequence needs a positive number, and does not apply to a map");
+            }
             err.println(complete ? "export: OK" : "export: DAMAGED, not everything could be read: see above");
             return complete;
         } catch (IllegalArgumentException | ConfigurationException | StorageException | UncheckedIOException e) {

@@ -38,4 +38,14 @@ public record Exporter(
             return complete;
         }
     }
+
+    /** Exports only the element with a sequence, and fails if there is no intact one. */
+    void runForElement(Path directory, Selection selection, long sequence, OutputStream out) {
+        Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
+            notes.accept(grid.origin());
+            Salvage.describe(grid, notes);
+            grid.streamElement(selection, sequence, new JsonLinesWriter(writer, classes, notes), notes);
+        }
+    }
 }

@@ -42,6 +42,10 @@ final class Orphans {
                     + ". They may have been consumed or rejected, so it is paused";
         }
 
+        Queue withOnly(long sequence, byte[] body) {
+            return new Queue(settings, level, origin, sink -> sink.body(sequence, body));
+        }
+
         void streamTo(ContentSink to) {
             to.queue(new ContentSink.Queue(settings, level, ContentSink.UNKNOWN, 0, null, true, 0, null));
             bodies.accept((sequence, body) -> to.element(SavedElement.redriven(body)));

@@ -42,11 +42,15 @@ public final class Salvage {
         return losses.isEmpty() && grid.damage().stream().allMatch(damage -> damage.scope() == Damage.Scope.BODIES);
     }
 
-    private static Losses reduce(SavedGrid grid, Selection selection, Consumer<String> notes) {
-        grid.damage()
-                .forEach(damage -> notes.accept(String.valueOf(damage.cause().getMessage())));
+    /** Reports the damaged files, and the changes that are lost or uncertain. */
+    static void describe(SavedGrid grid, Consumer<String> notes) {
+        grid.damage().forEach(damage -> notes.accept(String.valueOf(damage.cause().getMessage())));
         grid.lostEntries().ifPresent(notes);
         grid.uncommittedWarnings().forEach(notes);
+    }
+
+    private static Losses reduce(SavedGrid grid, Selection selection, Consumer<String> notes) {
+        describe(grid, notes);
         Losses losses = grid.removeLost(selection);
         losses.lines().forEach(notes);
         return losses;

@@ -404,6 +404,63 @@ public final class SavedGrid implements AutoCloseable {
         to.end();
     }
 
+    /**
+     * Streams the element with a sequence from each selected queue that has an intact one. A queue and its dead-letter
+     * queue share their sequences, so either name selects both.
+     *
+     * @throws IllegalArgumentException if there is no such element
+     */
+    void streamElement(Selection selection, long sequence, ContentSink to, Consumer<String> notes) {
+        List<Runnable> found = new ArrayList<>();
+        for (QueueState selected : selectedQueues(selection)) {
+            QueueState source = Objects.requireNonNullElse(origin(selected), selected);
+            for (QueueState holder : queuesOfStore(state, source.created())) {
+                if (holder.contains(sequence)) {
+                    bodies.read(
+                            source.created(),
+                            before(source).tail(),
+                            ranges -> ranges.accept(sequence, sequence),
+                            new SavedState.BodySink() {
+                                @Override
+                                public void body(long number, byte[] body) {
+                                    found.add(() -> streamElement(source, sequence, body, to));
+                                }
+
+                                @Override
+                                public void lost(long first, long last, boolean setAside, CorruptionException cause) {
+                                    notes.accept("lost: queue " + holder.settings().name() + ", sequence " + sequence);
+                                }
+                            });
+                }
+            }
+        }
+        for (Orphans.Queue queue : orphans(selection)) {
+            queue.bodies().accept((number, body) -> {
+                if (number == sequence) {
+                    notes.accept(queue.note());
+                    found.add(() -> queue.withOnly(sequence, body).streamTo(to));
+                }
+            });
+        }
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("the selected data has no intact element with sequence " + sequence);
+        }
+        to.begin(found.size(), 0, 0, 0);
+        found.forEach(Runnable::run);
+        to.end();
+    }
+
+    private void streamElement(QueueState source, long sequence, byte[] body, ContentSink to) {
+        SavedReasons reasons = new SavedReasons(
+                bodies, queuesOfStore(state, source.created()), firstReasonAfterCheckpoint(source.created()), cause -> {});
+        int dead = source.contains(sequence) ? 0 : 1;
+        to.queue(new ContentSink.Queue(
+                source.settings(), state.level(), 1 - dead, dead, source.deadLetters(), false, 0, source.provenance()));
+        to.element(source.origin() == null
+                ? SavedItems.element(state, source, sequence, body, number -> reasons.get(sequence, number))
+                : SavedElement.redriven(body));
+    }
+
     private boolean isInternal(String map) {
         return map.equals(GatewayNode.CLAIMS) || ScheduleMap.isInternal(map, state.level());
     }
@@ -482,6 +539,10 @@ public final class SavedGrid implements AutoCloseable {
     private void check(Selection selection) {
         String queue = selection.queue();
         String map = selection.map();
+        if (queue != null && state.queues().isEmpty() && !files.unlistedBodies().isEmpty()) {
+            throw new IllegalArgumentException("the names of the queues are lost with the checkpoint: omit --queue to"
+                    + " export the elements into queues named possibly-consumed-N");
+        }
         if (queue != null && (!state.queues().containsKey(queue) || Names.isTemporary(queue))) {
             boolean isTopic = Names.isTopic(queue);
             throw new IllegalArgumentException(

@@ -216,7 +216,7 @@ public final class NodeRunner {
             throw new ConfigurationException(
                     e instanceof LinkageError
                             ? "the node has not started, because a bundle of NGrid is defective: " + e
-                            : source + ": " + e.getMessage(),
+                            : (e.getCause() instanceof CorruptionException ? "" : source + ": ") + e.getMessage(),
                     e);
         }
     }

@@ -1,5 +1,8 @@
 package io.ngrid.node.backup;
 
+import io.ngrid.storage.backup.BackupCheck;
+import io.ngrid.spi.storage.FileCheck;
+import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -307,6 +310,11 @@ class SalvageTest {
     void withoutACheckpointTheSegmentsAreExportedAsPossiblyConsumed() throws IOException {
         flip(backup, "checkpoint-", "prices");
         assertThat(export(backup)).isFalse();
+        assertThat(notes).filteredOn(note -> note.contains("is corrupt")).hasSize(1);
+        assertThat(exportCommand("--queue", "orders", backup.toString())).contains("names of the queues are lost", "omit --queue");
+        assertThat(exportCommand("--sequence", "9", backup.toString())).endsWith("export: OK");
+        assertThat(text(home.resolve("export"))).containsOnlyOnce(Base64.getEncoder().encodeToString("<order".getBytes(StandardCharsets.UTF_8)));
+        assertThat(export(backup)).isFalse();
         assertThat(restoreOffline(backup)).contains("restore: FAILED", "ngrid:import");
         try (NGridNode node = start("new")) {
             importInto(node);
@@ -334,5 +342,48 @@ class SalvageTest {
         assertThat(export(data)).isFalse();
         assertThat(notes).anyMatch(note -> note.contains("the log ends early"));
         assertThat(text(home.resolve("export"))).contains(texts(2, 41));
+    }
+
+    private String exportCommand(String... arguments) throws IOException {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        try (OutputStream out = Files.newOutputStream(home.resolve("export"))) {
+            ExportCommand.run(arguments, out, new PrintStream(err, true, StandardCharsets.UTF_8));
+        }
+        return err.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    @Test
+    void singleElementsAreExportedByTheirSequences() throws IOException {
+        flip(data, "queues", "<order 8>");
+        for (String absent : List.of("1", "8", "99", "0", "x")) {
+            assertThat(exportCommand("--queue", "orders", "--sequence", absent, data.toString())).contains("export: FAILED");
+        }
+        try (NGridNode node = start("new")) {
+            for (String sequence : List.of("2", "9", "42")) {
+                assertThat(exportCommand("--queue", "orders.dlq", "--sequence", sequence, data.toString())).endsWith("export: OK");
+                ((NodeView) node).importLines(home.resolve("export"), true, line -> {});
+            }
+            assertThat(orders(node)).containsExactly("<order 9>", "<order 42>");
+            assertThat(orders(node).deadLetters(0, 9)).extracting(DeadLetter::reason).containsExactly("<reason>");
+        }
+    }
+
+    @Test
+    void anIncompleteBackupCountsWhatItHoldsAndNamesTheRest() throws IOException {
+        flip(data, "queues", "<order 7>", "<order 8>", "<audit>");
+        Path incomplete = home.resolve("incomplete");
+        String lacks = "lacks 3 damaged elements: sequence 1 of queue audit, sequences 7-8 of queue orders";
+        try (NGridNode node = start("data")) {
+            assertThat(((NodeView) node).backup(incomplete, line -> {}))
+                    .containsOnlyOnce(lacks)
+                    .contains("queue audit = 0,", "queue orders = 39,");
+        }
+        try (Disk disk = NioDisk.readOnly(incomplete)) {
+            assertThat(BackupCheck.filesWithCounts(disk, file -> {}, notes::add))
+                    .allMatch(file -> file.verdict() == FileCheck.Verdict.OK)
+                    .anyMatch(file -> file.records() > 30 && file.note().equals("written without 2 of its elements"))
+                    .anyMatch(file -> file.records() == 2 && file.content().equals("elements"));
+        }
+        assertThat(notes).containsExactly("INCOMPLETE: this backup " + lacks + ".");
     }
 }

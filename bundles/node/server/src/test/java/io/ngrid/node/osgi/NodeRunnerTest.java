@@ -265,4 +265,15 @@ class NodeRunnerTest {
                 .filter(name -> name.startsWith("ngrid-"))
                 .toList();
     }
+
+    @Test
+    void doesNotBlameTheConfigurationForCorruption() throws Exception {
+        runner.configure(settings());
+        registered.get(0).queue("q", Codecs.string()).offer("a");
+        runner.unconfigure();
+        Path vote = directory.resolve("data/group-0/vote");
+        Files.write(vote, new byte[(int) Files.size(vote)]);
+        runner.configure(settings());
+        assertThat(refused).singleElement().asString().contains("is corrupt").doesNotContain(".cfg");
+    }
 }

@@ -113,6 +113,8 @@ final class DamageFindings {
                                 ? ""
                                 : "The kept files of " + String.join(", ", keepers)
                                         + " may have a copy, so export them first. ")
+                        + "If a backup has the element, put its file in place of the damaged one, or export the element:"
+                        + " see \"Damaged data\" in the manual (operate/damage.md). "
                         + "To accept the loss, run " + command);
     }
 
