@@ -1,6 +1,5 @@
 package io.ngrid.storage;
 
-import java.util.ArrayList;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.storage.FileCheck;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -60,7 +60,8 @@ public final class VerifyDirectory {
         }
     }
 
-    private static StorageReport verify(Path directory, Consumer<String> onFile, Consumer<String> warnings) throws IOException {
+    private static StorageReport verify(Path directory, Consumer<String> onFile, Consumer<String> warnings)
+            throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + (Files.exists(directory) ? " is a file" : " does not exist")
                     + ": specify a node's data directory");
@@ -95,9 +96,10 @@ public final class VerifyDirectory {
         rows.forEach(row -> print(row, widths, out));
         boolean isBackup = report.files().get(0).file().equals(Manifest.NAME);
         if (report.corrupt() > 0) {
-            out.println(isBackup
-                    ? "This backup is damaged. Use another one, or salvage its intact data with bin/ngrid-export."
-                    : report.advice(false));
+            out.println(
+                    isBackup
+                            ? "This backup is damaged. Use another one, or salvage its intact data with bin/ngrid-export."
+                            : report.advice(false));
         }
         warnings.forEach(warning -> out.println(Printable.of(warning)));
         out.println(report.summary());

@@ -220,10 +220,14 @@ class VerifyDirectoryTest {
     @Test
     void advisesAStartIfOnlyQueueFilesAreDamaged() throws Exception {
         try (Stream<Path> files = Files.walk(data)) {
-            Files.delete(files.filter(file -> file.toString().endsWith(".seg")).findFirst().orElseThrow());
+            Files.delete(files.filter(file -> file.toString().endsWith(".seg"))
+                    .findFirst()
+                    .orElseThrow());
         }
         Result result = verify(data);
         assertThat(result.exit).isEqualTo(1);
-        assertThat(String.join(" ", result.lines)).contains("Start it", "ngrid:findings").doesNotContain("aside");
+        assertThat(String.join(" ", result.lines))
+                .contains("Start it", "ngrid:findings")
+                .doesNotContain("aside");
     }
 }

@@ -48,15 +48,15 @@ public interface LogReader {
      */
     List<LogEntry> entries(long fromIndex, int maxBytes);
 
-/**
- * Like {@link #entries}, for entries that a checkpoint may cover. The log compacts those if it cannot read them [D8].
- *
- * @param fromIndex first index
- * @param maxBytes limit on their size
- * @return an empty list if {@link #firstIndex} has therefore passed the index
- * @since 1.10
- */
-default List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
-  return entries(fromIndex, maxBytes);
-}
+    /**
+     * Like {@link #entries}, for entries that a checkpoint may cover. The log compacts those if it cannot read them [D8].
+     *
+     * @param fromIndex first index
+     * @param maxBytes limit on their size
+     * @return an empty list if {@link #firstIndex} has therefore passed the index
+     * @since 1.10
+     */
+    default List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
+        return entries(fromIndex, maxBytes);
+    }
 }

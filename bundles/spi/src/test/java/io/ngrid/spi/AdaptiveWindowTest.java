@@ -57,6 +57,16 @@ class AdaptiveWindowTest {
     }
 
     @Test
+    void smallFastItemDoesNotShrinkTheWindow() {
+        run(60, 100, 300, first);
+        long limit = first.window.limit();
+        first.window.onCompleted(128, first.window.mark(), MILLI);
+        run(2, 100, 300, first);
+
+        assertThat(first.window.limit()).isGreaterThan(limit * 9 / 10);
+    }
+
+    @Test
     void laterSenderGetsAnEqualShare() {
         Sender second = new Sender();
         run(10, 100, 1, first);

@@ -1,6 +1,5 @@
 package io.ngrid.architecture;
 
-import io.ngrid.spi.view.HealthCheck;
 import static io.ngrid.architecture.OperatorShell.printed;
 import static io.ngrid.architecture.WatchedNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
@@ -107,7 +107,8 @@ class DamageConditionsTest {
         alone.view.verify();
         String advice = awaitFinding(alone, "element-damaged", "sequences 2, 3").advice();
         String deadAdvice = awaitFinding(alone, "element-damaged", "orders.dlq").advice();
-        assertThat(OperatorShell.refusal(alone.management, "ngrid:log-verify")).contains("keeps serving", "ngrid:findings");
+        assertThat(OperatorShell.refusal(alone.management, "ngrid:log-verify"))
+                .contains("keeps serving", "ngrid:findings");
         assertThat(run(alone, "ngrid:queue-info orders")).containsPattern("Damaged +\\| 3");
         assertThat(run(alone, "ngrid:queue-info --json orders")).contains("\"damaged\":3");
         assertThat(run(alone, "ngrid:status")).contains("1 in orders.dlq");

@@ -452,10 +452,12 @@ final class MonitoredStorage implements Storage {
         }
 
         @Override
-        public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) { return log.entriesUnlessDamaged(fromIndex, maxBytes); }
+        public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
+            return log.entriesUnlessDamaged(fromIndex, maxBytes);
+        }
 
-@Override
-public List<LogEntry> entries(long fromIndex, int maxBytes) {
+        @Override
+        public List<LogEntry> entries(long fromIndex, int maxBytes) {
             return log.entries(fromIndex, maxBytes);
         }
     }

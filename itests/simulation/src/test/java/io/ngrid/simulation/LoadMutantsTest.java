@@ -91,7 +91,8 @@ class LoadMutantsTest {
                             "208",
                             "a slow leader yields to an equally slow disk",
                             LOOP + "group/FsyncMonitor.java",
-                            "outpacedWrites + 1 : 0", "SLOW_WRITES : SLOW_WRITES"),
+                            "outpacedWrites + 1 : 0",
+                            "SLOW_WRITES : SLOW_WRITES"),
                     LINK + "leaderKeepsLeadingIfTheOtherDisksAreAlmostAsSlow"),
             new MutationCase(
                     Mutant.of(

@@ -285,46 +285,48 @@ class DamagedFilesTest {
     }
 
     @Test
-void leaderWithADamagedLogAndCheckpointRefillsAFollower() throws IOException {
- start(3);
- cluster.start(3); // empties its cache of the log
- await().until(() -> cluster.node(3).state() == NodeState.LEADER);
- cluster.stop(1);
- backUp(3);
- damage(3, file(3, ".log"), 5, 0, Damage.BIT);
- damageCheckpoint(3);
- Files.move(directory.resolve("node-1"), directory.resolve("old-disk"));
- cluster.start(1);
+    void leaderWithADamagedLogAndCheckpointRefillsAFollower() throws IOException {
+        start(3);
+        cluster.start(3); // empties its cache of the log
+        await().until(() -> cluster.node(3).state() == NodeState.LEADER);
+        cluster.stop(1);
+        backUp(3);
+        damage(3, file(3, ".log"), 5, 0, Damage.BIT);
+        damageCheckpoint(3);
+        Files.move(directory.resolve("node-1"), directory.resolve("old-disk"));
+        cluster.start(1);
 
- await().until(() -> ((RunningNode) cluster.node(1)).parts.engine.state() != null && view(1).status().log().firstIndex() > 1);
- assertThat(drain(2)).isEqualTo(elements(1, COUNT));
- assertThat(integrity(3).unrepairable()).contains(".log");
-}
+        await().until(() -> ((RunningNode) cluster.node(1)).parts.engine.state() != null
+                && view(1).status().log().firstIndex() > 1);
+        assertThat(drain(2)).isEqualTo(elements(1, COUNT));
+        assertThat(integrity(3).unrepairable()).contains(".log");
+    }
 
-private void damageCheckpoint(int node) throws IOException {
- try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.resolve("node-" + node + "/group-0/gen-1"), "checkpoint-*")) {
-  for (Path path : files) {
-   byte[] content = Files.readAllBytes(path);
-   content[content.length / 2] ^= 1;
-   Files.write(path, content);
-  }
- }
-}
+    private void damageCheckpoint(int node) throws IOException {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(directory.resolve("node-" + node + "/group-0/gen-1"), "checkpoint-*")) {
+            for (Path path : files) {
+                byte[] content = Files.readAllBytes(path);
+                content[content.length / 2] ^= 1;
+                Files.write(path, content);
+            }
+        }
+    }
 
-@Test
-void idleNodeReplacesADamagedCheckpointAndADeletedActiveFile() throws IOException {
- start(1);
- damageCheckpoint(1);
- assertThat(backUp(1)).contains("holds everything up to");
+    @Test
+    void idleNodeReplacesADamagedCheckpointAndADeletedActiveFile() throws IOException {
+        start(1);
+        damageCheckpoint(1);
+        assertThat(backUp(1)).contains("holds everything up to");
 
- damage(1, 1, Damage.DELETION);
- assertThat(queue(1).offerAll(elements(COUNT + 1, COUNT + 1))).isTrue();
- assertThat(backUp(1)).contains("holds everything up to");
- cluster.start(1);
- assertThat(drain(1)).isEqualTo(elements(1, COUNT + 1));
-}
+        damage(1, 1, Damage.DELETION);
+        assertThat(queue(1).offerAll(elements(COUNT + 1, COUNT + 1))).isTrue();
+        assertThat(backUp(1)).contains("holds everything up to");
+        cluster.start(1);
+        assertThat(drain(1)).isEqualTo(elements(1, COUNT + 1));
+    }
 
-@Test
+    @Test
     void nodeWithADamagedLogServesUntilTheOthersCanDoWithoutIt() throws IOException {
         start(3);
         String storage = view(1).status().storageId();

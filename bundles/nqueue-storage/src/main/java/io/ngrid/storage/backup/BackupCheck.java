@@ -1,22 +1,22 @@
 package io.ngrid.storage.backup;
 
-import io.ngrid.spi.storage.Backup;
-import io.ngrid.storage.segment.QueueSegment;
-import java.util.LinkedHashMap;
-import io.ngrid.storage.checkpoint.CheckpointFile;
-import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.spi.Digests;
+import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
 import io.ngrid.spi.storage.ShortageException;
+import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.file.Segments;
+import io.ngrid.storage.segment.QueueSegment;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

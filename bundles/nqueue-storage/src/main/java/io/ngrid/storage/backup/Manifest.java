@@ -1,11 +1,11 @@
 package io.ngrid.storage.backup;
 
-import io.ngrid.spi.storage.Backup;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;

@@ -317,8 +317,10 @@ public final class BodyStore implements Bodies {
             throws IOException {
         checkActive(frozen);
         Map<Long, List<PendingBodies.Batch>> unwritten = unwritten(frozen.bounds());
-for (long number : unwritten.keySet()) { repairs.checkPresent(number, queue(number).store); }
-repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
+        for (long number : unwritten.keySet()) {
+            repairs.checkPresent(number, queue(number).store);
+        }
+        repairs.rewrite(live, frozen.time(), new ReclaimerHost(frozen));
         QueueAppends appends = new QueueAppends(disk, directory, frozen.time());
         LogSharing.plan(sharing, unwritten, segments())
                 .forEach((number, runs) -> appends.add(queue(number).store, runs, 0));

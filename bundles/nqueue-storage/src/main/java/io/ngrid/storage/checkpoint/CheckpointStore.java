@@ -1,9 +1,9 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Checkpoints;
+import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.IncomingSnapshot;
@@ -180,10 +180,13 @@ public final class CheckpointStore implements Checkpoints {
      * because the quorum for that entry may need a snapshot first. It does wait for the readers of the checkpoint.
      */
     private long relist(CheckpointFile old, FrozenBounds at, LiveBodies live) throws IOException {
-        try { CheckpointFile.open(disk, old.path); } catch (IOException | CorruptionException e) {
- throw new IOException(bodies.repairs().checkpointUnreadable(old.path, e).getMessage(), e);
-}
-Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
+        try {
+            CheckpointFile.open(disk, old.path);
+        } catch (IOException | CorruptionException e) {
+            throw new IOException(
+                    bodies.repairs().checkpointUnreadable(old.path, e).getMessage(), e);
+        }
+        Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
         if (queues.equals(old.queues())) {
             bodies.onPublished(at, queues);
         } else if (!pins.isPinned(old.path)) {
@@ -266,7 +269,8 @@ Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
         current = verified;
         bodies.onPublished(at, next.queues);
         if (old != null) {
-            obsoleteFiles.add(old.path); bodies.repairs().metadata().forget(SegmentRepairs::isOfCheckpoint);
+            obsoleteFiles.add(old.path);
+            bodies.repairs().metadata().forget(SegmentRepairs::isOfCheckpoint);
         }
         obsoleteFiles.removeIf(this::delete);
     }
@@ -303,7 +307,9 @@ Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
         try {
             return file == null
                     ? null
-                    : new PinnedSnapshot(disk, pins, file, bodies.repairs(), CurrentFile.bodies(group, generation)); } catch (IOException | CorruptionException e) { throw bodies.repairs().checkpointUnreadable(file.path, e);
+                    : new PinnedSnapshot(disk, pins, file, bodies.repairs(), CurrentFile.bodies(group, generation));
+        } catch (IOException | CorruptionException e) {
+            throw bodies.repairs().checkpointUnreadable(file.path, e);
         }
     }
 

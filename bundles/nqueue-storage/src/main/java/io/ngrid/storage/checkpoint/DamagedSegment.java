@@ -38,8 +38,8 @@ final class DamagedSegment {
     private final Consumer<DamagedSegment> onScan;
     private volatile @Nullable Scan scan;
 
-/** A read of this element from the open file has failed. So would those of later ones that seek from the same offset. */
-private volatile long unreadable = Long.MAX_VALUE;
+    /** A read of this element from the open file has failed. So would those of later ones that seek from the same offset. */
+    private volatile long unreadable = Long.MAX_VALUE;
 
     /** The intact records of the file up to a length, and of its originals. */
     private record Scan(long length, List<IntactRecords> files) {}
@@ -76,7 +76,8 @@ private volatile long unreadable = Long.MAX_VALUE;
 
     /** Frees the index of the intact records. The next access reads the files again. */
     void forgetScan() {
-        scan = null; unreadable = Long.MAX_VALUE;
+        scan = null;
+        unreadable = Long.MAX_VALUE;
     }
 
     private List<IntactRecords> intact() throws IOException {
@@ -128,11 +129,17 @@ private volatile long unreadable = Long.MAX_VALUE;
     /** A file that another program has deleted or replaced stays readable while it is open. */
     private byte @Nullable [] readOpenFile(long sequence) throws ShortageException {
         long failed = unreadable;
-if (segment.damage() == null || (sequence >= failed && segment.seekOffset(sequence) == segment.seekOffset(failed))) { return null; }
-try { return segment.read(sequence);
+        if (segment.damage() == null
+                || (sequence >= failed && segment.seekOffset(sequence) == segment.seekOffset(failed))) {
+            return null;
+        }
+        try {
+            return segment.read(sequence);
         } catch (ShortageException e) {
             throw e;
-        } catch (IOException | CorruptionException e) { unreadable = sequence; return null;
+        } catch (IOException | CorruptionException e) {
+            unreadable = sequence;
+            return null;
         }
     }
 

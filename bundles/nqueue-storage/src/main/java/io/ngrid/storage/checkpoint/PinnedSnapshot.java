@@ -119,11 +119,13 @@ public final class PinnedSnapshot implements Snapshot {
                 throw new IOException("the file ends before offset " + lengths.get(file));
             }
             return bytes.array();
-        } catch (CorruptionException e) { throw startRepair(path, e); } catch (IOException e) {
-if (file == 0) { throw repairs.checkpointUnreadable(path, e); }
-throw  StorageFailures.isDamage(e)
-                    ? startRepair(path, e)
-                    : StorageFailures.of(disk, "read " + path, e);
+        } catch (CorruptionException e) {
+            throw startRepair(path, e);
+        } catch (IOException e) {
+            if (file == 0) {
+                throw repairs.checkpointUnreadable(path, e);
+            }
+            throw StorageFailures.isDamage(e) ? startRepair(path, e) : StorageFailures.of(disk, "read " + path, e);
         }
     }
 
@@ -159,10 +161,14 @@ throw  StorageFailures.isDamage(e)
     }
 
     private Map<Long, List<ListedSegment>> verifyCheckpoint() {
-try { return CheckpointFile.open(disk, paths.get(0)).queues(); } catch (IOException | CorruptionException e) { throw repairs.checkpointUnreadable(paths.get(0), e); }
-}
+        try {
+            return CheckpointFile.open(disk, paths.get(0)).queues();
+        } catch (IOException | CorruptionException e) {
+            throw repairs.checkpointUnreadable(paths.get(0), e);
+        }
+    }
 
-/** Verifies the segments that a checkpoint lists, and returns their gaps by queue. */
+    /** Verifies the segments that a checkpoint lists, and returns their gaps by queue. */
     public static Map<Long, List<Long>> verify(
             Disk disk, CheckpointFile checkpoint, String bodies, Consumer<String> onFile) throws IOException {
         Map<Long, List<Long>> gaps = new TreeMap<>();

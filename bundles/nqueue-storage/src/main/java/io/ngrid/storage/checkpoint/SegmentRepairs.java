@@ -1,15 +1,15 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.spi.storage.FileCheck;
-import io.ngrid.storage.file.DamagedMetadata;
-import io.ngrid.spi.storage.StorageException;
-import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.CheckProgress;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.storage.file.DamagedMetadata;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment;
@@ -44,7 +44,7 @@ public final class SegmentRepairs implements Repairs {
     private final Disk disk;
     private final String directory;
     private final BodyStore bodies;
-private final DamagedMetadata metadata;
+    private final DamagedMetadata metadata;
     private final Map<String, DamagedSegment> byPath = new ConcurrentSkipListMap<>();
     private final Set<DamagedSegment> scanned = new LinkedHashSet<>();
     private final AtomicLong discoveries = new AtomicLong();
@@ -53,36 +53,42 @@ private final DamagedMetadata metadata;
     SegmentRepairs(Disk disk, String directory, BodyStore bodies) {
         this.disk = disk;
         this.directory = directory;
-        this.bodies = bodies; this.metadata = new DamagedMetadata(disk); }
+        this.bodies = bodies;
+        this.metadata = new DamagedMetadata(disk);
+    }
 
-public DamagedMetadata metadata() { return metadata; }
+    public DamagedMetadata metadata() {
+        return metadata;
+    }
 
-@Override
-public boolean isCheckpointDamaged() {
- return !metadata.files().isEmpty() && metadata.files().stream().anyMatch(SegmentRepairs::isOfCheckpoint);
-}
+    @Override
+    public boolean isCheckpointDamaged() {
+        return !metadata.files().isEmpty() && metadata.files().stream().anyMatch(SegmentRepairs::isOfCheckpoint);
+    }
 
-/** Whether the next checkpoint replaces a file. */
-static boolean isOfCheckpoint(FileCheck file) {
- return file.file().contains("/" + CurrentFile.CHECKPOINT) || file.file().endsWith("/" + CurrentFile.FILE);
-}
+    /** Whether the next checkpoint replaces a file. */
+    static boolean isOfCheckpoint(FileCheck file) {
+        return file.file().contains("/" + CurrentFile.CHECKPOINT) || file.file().endsWith("/" + CurrentFile.FILE);
+    }
 
-/** Returns the exception for a failure to read a checkpoint. Damage is not fatal, because the node can write another one. */
-StorageException checkpointUnreadable(String path, Exception failure) {
- if (failure instanceof IOException e && !StorageFailures.isDamage(e)) {
-   return StorageFailures.of(disk, "read " + path, e);
- }
- metadata.report(path, failure);
- discoveries.incrementAndGet();
- return new UnfinishedException(QueueSegment.describe(path, failure) + "; the node is replacing that checkpoint", failure);
-}
+    /** Returns the exception for a failure to read a checkpoint. Damage is not fatal, because the node can write another one. */
+    StorageException checkpointUnreadable(String path, Exception failure) {
+        if (failure instanceof IOException e && !StorageFailures.isDamage(e)) {
+            return StorageFailures.of(disk, "read " + path, e);
+        }
+        metadata.report(path, failure);
+        discoveries.incrementAndGet();
+        return new UnfinishedException(
+                QueueSegment.describe(path, failure) + "; the node is replacing that checkpoint", failure);
+    }
 
-/** Stores the damage that a verification has found outside the queues. */
-public void verified(List<FileCheck> damaged) {
- metadata.replace(damaged);
- if (damaged.stream().anyMatch(SegmentRepairs::isOfCheckpoint)) { discoveries.incrementAndGet(); }
-}
-
+    /** Stores the damage that a verification has found outside the queues. */
+    public void verified(List<FileCheck> damaged) {
+        metadata.replace(damaged);
+        if (damaged.stream().anyMatch(SegmentRepairs::isOfCheckpoint)) {
+            discoveries.incrementAndGet();
+        }
+    }
 
     // ---- finding damage
 
@@ -120,15 +126,15 @@ public void verified(List<FileCheck> damaged) {
     }
 
     /** Finds a deleted or replaced segment before a checkpoint appends to it, because its fsync would fail the node [D1]. */
-void checkPresent(long queue, QueueStore store) throws IOException {
-  List<QueueSegment> segments = store.segments();
-  QueueSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
-  if (last != null && !last.isPresent(disk)) {
-    report(queue, store, last, last.path() + " was deleted, moved or replaced");
-  }
-}
+    void checkPresent(long queue, QueueStore store) throws IOException {
+        List<QueueSegment> segments = store.segments();
+        QueueSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
+        if (last != null && !last.isPresent(disk)) {
+            report(queue, store, last, last.path() + " was deleted, moved or replaced");
+        }
+    }
 
-private void discovered(long queue, QueueStore store, QueueSegment segment) {
+    private void discovered(long queue, QueueStore store, QueueSegment segment) {
         track(queue, store, segment).forgetScan();
         discoveries.incrementAndGet();
         if (segment.damage() != null) {
@@ -363,7 +369,9 @@ private void discovered(long queue, QueueStore store, QueueSegment segment) {
     @Override
     public long pendingFiles() {
         return byPath.values().stream()
-                .filter(damaged -> damaged.segment.damage() != null || awaitsCheckpoint(damaged)).count() + (isCheckpointDamaged() ? 1 : 0);
+                        .filter(damaged -> damaged.segment.damage() != null || awaitsCheckpoint(damaged))
+                        .count()
+                + (isCheckpointDamaged() ? 1 : 0);
     }
 
     @Override

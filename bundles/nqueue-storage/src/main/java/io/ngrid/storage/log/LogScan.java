@@ -26,8 +26,8 @@ final class LogScan {
         long size = 0;
         while (next < endIndex) {
             if (!reader.read(offset)) {
- offset = skipDamage(segment, reader, offset, next);
-}
+                offset = skipDamage(segment, reader, offset, next);
+            }
             offset += reader.size();
             if (reader.kind() == Records.ROLL) {
                 segment = segments.get(++number);
@@ -46,15 +46,18 @@ final class LogScan {
                         segment.path, offset, "found entry " + reader.index() + ", expected " + next);
             }
         }
-        return found; }
+        return found;
+    }
 
-/** Moves the reader past damage that precedes an entry, and returns its offset. A payload cannot pass for a record; see {@link LogRemains}. */
-private static long skipDamage(LogSegment segment, RecordReader reader, long from, long entry) throws IOException {
-  long at = from;
-  while (at < segment.header.size() && !reader.read(at)) { at += Long.BYTES; }
-  if (at >= segment.header.size() || reader.index() > (reader.kind() < Records.START ? entry : entry - 1)) {
-    throw new CorruptionException(segment.path, from, "invalid record while reading entry " + entry);
-  }
-  return at;
-}
+    /** Moves the reader past damage that precedes an entry, and returns its offset. A payload cannot pass for a record; see {@link LogRemains}. */
+    private static long skipDamage(LogSegment segment, RecordReader reader, long from, long entry) throws IOException {
+        long at = from;
+        while (at < segment.header.size() && !reader.read(at)) {
+            at += Long.BYTES;
+        }
+        if (at >= segment.header.size() || reader.index() > (reader.kind() < Records.START ? entry : entry - 1)) {
+            throw new CorruptionException(segment.path, from, "invalid record while reading entry " + entry);
+        }
+        return at;
+    }
 }

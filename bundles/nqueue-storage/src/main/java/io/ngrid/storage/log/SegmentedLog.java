@@ -43,7 +43,7 @@ public final class SegmentedLog implements ChangeLog {
     private long stagedBytes;
 
     private volatile Consumer<Exception> onDamage = damage -> {};
-private volatile long flushedIndex;
+    private volatile long flushedIndex;
     private volatile @Nullable Throwable failure;
 
     private SegmentedLog(
@@ -149,20 +149,31 @@ private volatile long flushedIndex;
             end = cache.first();
         }
         try {
-            return LogScan.entries(writer.segments(), fromIndex, end, maxBytes, READ_WINDOW); } catch (IOException e) { throw StorageFailures.of(disk, "read the log", e); } }
+            return LogScan.entries(writer.segments(), fromIndex, end, maxBytes, READ_WINDOW);
+        } catch (IOException e) {
+            throw StorageFailures.of(disk, "read the log", e);
+        }
+    }
 
-public void reportDamageTo(Consumer<Exception> listener) { onDamage = listener; }
+    public void reportDamageTo(Consumer<Exception> listener) {
+        onDamage = listener;
+    }
 
-@Override
-public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
- try { return entries(fromIndex, maxBytes); } catch (StorageException e) {
-  long covered = checkpointIndex.getAsLong();
-  if (fromIndex > covered || !StorageFailures.isDamage(e.getCause() instanceof IOException cause ? cause : e)) { throw e; }
-  onDamage.accept(e);
-  discardBefore(covered + 1);
-  return List.of();
- }
-}
+    @Override
+    public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
+        try {
+            return entries(fromIndex, maxBytes);
+        } catch (StorageException e) {
+            long covered = checkpointIndex.getAsLong();
+            if (fromIndex > covered
+                    || !StorageFailures.isDamage(e.getCause() instanceof IOException cause ? cause : e)) {
+                throw e;
+            }
+            onDamage.accept(e);
+            discardBefore(covered + 1);
+            return List.of();
+        }
+    }
 
     @Override
     public synchronized void append(long ticket, List<LogEntry> entries) {
@@ -208,9 +219,11 @@ public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
                 first = Math.max(first, segment.firstIndex);
             }
         }
-        discardBefore(first); }
+        discardBefore(first);
+    }
 
-private synchronized void discardBefore(long first) { if (first > firstIndex) {
+    private synchronized void discardBefore(long first) {
+        if (first > firstIndex) {
             firstIndex = first;
             runs.discardBefore(first - 1);
             cache.discardBefore(first);

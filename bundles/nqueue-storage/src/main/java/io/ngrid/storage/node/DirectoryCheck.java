@@ -148,7 +148,9 @@ public final class DirectoryCheck {
                 }
             } catch (StorageException e) {
                 if (e.getCause() instanceof IOException unreadable) {
-                    throw unreadable; } throw e.getCause() instanceof CorruptionException corruption ? corruption : e;
+                    throw unreadable;
+                }
+                throw e.getCause() instanceof CorruptionException corruption ? corruption : e;
             }
         });
         log(log);

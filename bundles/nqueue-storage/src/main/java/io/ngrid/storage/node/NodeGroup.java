@@ -1,6 +1,5 @@
 package io.ngrid.storage.node;
 
-import java.util.ArrayList;
 import io.ngrid.api.Durability;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -39,6 +38,7 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -61,7 +61,6 @@ public final class NodeGroup implements Group {
     private final Reserve reserve;
 
     private volatile boolean closed;
-    
 
     private NodeGroup(
             Disk disk,
@@ -135,7 +134,7 @@ public final class NodeGroup implements Group {
                     index::get,
                     reserve::release);
             log.reportDamageTo(failure -> bodies.repairs().metadata().report(LOG, failure));
-bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
+            bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
             CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
             done = true;
             return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve);
@@ -305,7 +304,8 @@ bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
 
     @Override
     public @Nullable FileCheck metadataDamage() {
-        List<FileCheck> damaged = bodies.repairs().metadata().files(); return damaged.isEmpty() ? null : damaged.get(damaged.size() - 1);
+        List<FileCheck> damaged = bodies.repairs().metadata().files();
+        return damaged.isEmpty() ? null : damaged.get(damaged.size() - 1);
     }
 
     private StorageReport verify(boolean withQueues, Consumer<String> onFile) {

@@ -150,7 +150,8 @@ final class SavedLayout {
         CorruptionException cause = earlier.isEmpty()
                 ? new CorruptionException(file, 0, "the file is missing")
                 : earlier.get(earlier.size() - 1).cause();
-        String detail = cause.detail() + "; without the checkpoint, the maps and the names and states of the queues are lost";
+        String detail =
+                cause.detail() + "; without the checkpoint, the maps and the names and states of the queues are lost";
         damage.add(new Damage(new CorruptionException(file, cause.offset(), detail), Scope.STATE));
     }
 

@@ -1,10 +1,10 @@
 package io.ngrid.storage.segment;
 
-import io.ngrid.spi.storage.MissingFileException;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.MissingFileException;
 import io.ngrid.storage.file.OffsetIndex;
 import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.RecordWriter;
@@ -397,14 +397,21 @@ public final class QueueSegment {
     }
 
     /** Whether its path still names its file. */
-public boolean isPresent(Disk disk) throws IOException {
- try { file.checkPresent(); return disk.exists(path); } catch (MissingFileException e) { return false; }
-}
+    public boolean isPresent(Disk disk) throws IOException {
+        try {
+            file.checkPresent();
+            return disk.exists(path);
+        } catch (MissingFileException e) {
+            return false;
+        }
+    }
 
-/** The offset from which a read seeks an element. */
-public long seekOffset(long sequence) { return offsets.floor(sequence, SegmentHeader.BYTES); }
+    /** The offset from which a read seeks an element. */
+    public long seekOffset(long sequence) {
+        return offsets.floor(sequence, SegmentHeader.BYTES);
+    }
 
-public long fileSize() throws IOException {
+    public long fileSize() throws IOException {
         return file.size();
     }
 

@@ -226,12 +226,18 @@ public final class SegmentFiles {
         }
 
         @Override
-public void checkPresent() throws IOException {
- DiskFile file = acquireIfOpen();
- if (file != null) { try { file.checkPresent(); } finally { release(false); } }
-}
+        public void checkPresent() throws IOException {
+            DiskFile file = acquireIfOpen();
+            if (file != null) {
+                try {
+                    file.checkPresent();
+                } finally {
+                    release(false);
+                }
+            }
+        }
 
-/**
+        /**
          * An evicted file is already durable. Reopening it could hit a shortage, which would count as a failed fsync.
          */
         @Override

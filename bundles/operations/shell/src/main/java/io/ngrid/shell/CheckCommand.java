@@ -1,8 +1,8 @@
 package io.ngrid.shell;
 
-import java.util.Set;
 import io.ngrid.spi.view.HealthCheck;
 import java.util.List;
+import java.util.Set;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -30,7 +30,8 @@ public final class CheckCommand extends ReportCommand {
             // Damage fails no check, because a probe could then restart a node that cannot start again.
             monitoring().allFindings().stream()
                     .filter(finding -> DAMAGE.contains(finding.code()))
-                    .forEach(finding -> out.print("WARN " + finding.code() + " " + finding.name() + "; see ngrid:findings"));
+                    .forEach(finding ->
+                            out.print("WARN " + finding.code() + " " + finding.name() + "; see ngrid:findings"));
         }
         long failed = checks.stream().filter(check -> !check.ok()).count();
         if (failed > 0) {

@@ -39,7 +39,9 @@ public final class QueueInfoCommand extends TableCommand {
         Table details = QueueTables.details(status);
         long damaged = damaged(status);
         if (damaged > 0) {
-            details.row("Damaged", new Cell(String.valueOf(damaged), damaged + ", counted as delayed or dead: see ngrid:findings"));
+            details.row(
+                    "Damaged",
+                    new Cell(String.valueOf(damaged), damaged + ", counted as delayed or dead: see ngrid:findings"));
         }
         print(out, details);
         if (hasDeliveries()) {
@@ -56,7 +58,9 @@ public final class QueueInfoCommand extends TableCommand {
 
     private long damaged(NodeStatus.QueueView status) {
         NodeStatus.DeliveryView deliveries = status.deliveries();
-        return deliveries.delayed() + deliveries.dead() == 0 ? 0 : queues().damagedElements(queue).count();
+        return deliveries.delayed() + deliveries.dead() == 0
+                ? 0
+                : queues().damagedElements(queue).count();
     }
 
     private boolean hasDeliveries() {

@@ -119,11 +119,13 @@ class CommandsTest {
                     if (results.get(name) instanceof RuntimeException failure) {
                         throw failure;
                     }
-                    return results.getOrDefault(name, switch (name) {
-                        case "allFindings" -> List.of();
-                        case "damagedElements" -> new DamagedElements(0, List.of());
-                        default -> null;
-                    });
+                    return results.getOrDefault(
+                            name,
+                            switch (name) {
+                                case "allFindings" -> List.of();
+                                case "damagedElements" -> new DamagedElements(0, List.of());
+                                default -> null;
+                            });
                 }));
     }
 

@@ -95,9 +95,10 @@ final class CatchUp {
         List<LogEntry> entries = new ArrayList<>();
         long remaining = maxBytes;
         for (long next = previous.index() + 1; next <= log.last().index(); ) {
-            if (next < log.firstIndex()) { return List.of(); // the previous read has found damage [D8]
-}
-for (LogEntry entry : log.entries(next, Math.max(remaining, 0))) {
+            if (next < log.firstIndex()) {
+                return List.of(); // the previous read has found damage [D8]
+            }
+            for (LogEntry entry : log.entries(next, Math.max(remaining, 0))) {
                 remaining -= entry.size();
                 if (remaining < 0) {
                     return List.of();

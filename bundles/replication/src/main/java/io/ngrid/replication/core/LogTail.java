@@ -100,7 +100,7 @@ final class LogTail {
     }
 
     /** Returns nothing if the log has just compacted the entries because they are damaged [D8]. */
-List<LogEntry> entries(long fromIndex, long maxBytes) {
+    List<LogEntry> entries(long fromIndex, long maxBytes) {
         if (fromIndex < readerEnd) {
             List<LogEntry> entries = log.entriesUnlessDamaged(fromIndex, (int) Math.min(maxBytes, Integer.MAX_VALUE));
             int valid = (int) Math.min(entries.size(), readerEnd - fromIndex);

@@ -314,9 +314,12 @@ final class Progress {
         long batchBytes = Math.max(window.limit() / 4, ReplicationOptions.MIN_IN_FLIGHT_BYTES);
         List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.min(batchBytes, room)));
         if (entries.isEmpty()) {
- skipCompacted(); probeInFlight = true; sendEmpty(commitIndex, out, nowNanos); return;
-}
-long bytes = 0;
+            skipCompacted();
+            probeInFlight = true;
+            sendEmpty(commitIndex, out, nowNanos);
+            return;
+        }
+        long bytes = 0;
         for (LogEntry entry : entries) {
             bytes += entry.size();
         }

@@ -1,10 +1,10 @@
 package io.ngrid.spi.storage;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The parameters of a backup.

@@ -59,8 +59,8 @@ public interface Repairs {
     /** Whether a rewrite waits for a checkpoint, which is then worthwhile even if the state has not changed. */
     boolean needsCheckpoint();
 
-/** Whether the checkpoint itself is damaged. Only a checkpoint of a later entry replaces it. */
-boolean isCheckpointDamaged();
+    /** Whether the checkpoint itself is damaged. Only a checkpoint of a later entry replaces it. */
+    boolean isCheckpointDamaged();
 
     /** The number of files that are damaged, or whose rewrite no published checkpoint lists yet. */
     long pendingFiles();

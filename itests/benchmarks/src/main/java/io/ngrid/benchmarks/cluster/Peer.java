@@ -21,6 +21,11 @@ public enum Peer {
     NGRID_OS(
             "NGrid with durability = os",
             (directory, ports) -> NGridCluster.with(directory, ports, all -> all.durability(Durability.OS))),
+    /** Checks its files so often that the cost of a pass can be measured. */
+    NGRID_CHECK(
+            "NGrid with storage.check.interval = 10s",
+            (directory, ports) ->
+                    NGridCluster.with(directory, ports, all -> all.option("storage.check.interval", "10s"))),
     /** Like {@link #NGRID}, with the jars of that release. */
     NGRID_RELEASE("release 1.9.0", NGridCluster::new),
     /** Acknowledges once a write is on the primary's disk and in the backup's memory. */

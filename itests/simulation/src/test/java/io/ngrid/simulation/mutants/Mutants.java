@@ -527,7 +527,8 @@ public final class Mutants {
                     "78",
                     "a paused queue still delivers",
                     STATE + "queue/QueueState.java",
-                    "return isPaused()\n", "return false\n"),
+                    "return isPaused()\n",
+                    "return false\n"),
             Mutant.of(
                     "79",
                     "a pause is left out of the checkpoint",

@@ -41,13 +41,18 @@ public final class WriteBatcher {
 
     /** Sends a request, or buffers it for the current batch. */
     public void send(Request request) {
+        send(request, maxBytes);
+    }
+
+    /** Like {@link #send(Request)}, with a further limit on the size of the batch. */
+    public void send(Request request, long batchBytes) {
         if (request instanceof Request.Write write
                 && !write.resent()
                 && write.wake() == 0
                 && write.action().isBatchable()
                 && hasLevel.test(FeatureLevel.BATCHES)) {
             long size = Request.Write.sizeOf(write.action());
-            if (!fits(write, size)) {
+            if (bytes + size > batchBytes || !fits(write, size)) {
                 flush();
             }
             if (write.action() instanceof MapAction.Put put) {

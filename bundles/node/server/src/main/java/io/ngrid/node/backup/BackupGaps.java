@@ -1,12 +1,12 @@
 package io.ngrid.node.backup;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.Optional;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The queued elements that a new backup lacks [D6]. */
@@ -47,7 +47,10 @@ final class BackupGaps {
     }
 
     long count(String queue) {
-        return ranges.stream().filter(range -> range.queue.equals(queue)).mapToLong(Range::size).sum();
+        return ranges.stream()
+                .filter(range -> range.queue.equals(queue))
+                .mapToLong(Range::size)
+                .sum();
     }
 
     /** Returns nothing if the backup lacks only elements that have left their queues. */

@@ -102,12 +102,17 @@ public final class Backups {
         long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
         LOG.info(
                 "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
-        String gaps = backup.content().stream().filter(line -> line.startsWith(Backup.LACKS)).findAny().orElse("");
+        String gaps = backup.content().stream()
+                .filter(line -> line.startsWith(Backup.LACKS))
+                .findAny()
+                .orElse("");
         return (gaps.isEmpty()
                         ? target + " holds everything"
                         : "INCOMPLETE: " + target + " " + gaps + " (see ngrid:findings). It holds everything else")
                 + " up to entry " + backup.position().epoch() + ":"
-                + backup.position().index() + ": " + backup.content().stream().filter(line -> !line.equals(gaps)).collect(Collectors.joining(", ")) + "; " + backup.bytes()
+                + backup.position().index() + ": "
+                + backup.content().stream().filter(line -> !line.equals(gaps)).collect(Collectors.joining(", ")) + "; "
+                + backup.bytes()
                 + " bytes in " + seconds + " s";
     }
 

@@ -41,8 +41,8 @@ public final class ExportCommand {
 
     static boolean run(String[] arguments, OutputStream out, PrintStream err) {
         try {
-            Arguments parsed =
-                    Arguments.of(arguments, Set.of("--queue", "--map", "--sequence", "--classpath"), Set.of("--checkpoint"));
+            Arguments parsed = Arguments.of(
+                    arguments, Set.of("--queue", "--map", "--sequence", "--classpath"), Set.of("--checkpoint"));
             String directory = parsed.positional(0, System.getProperty("ngrid.data"));
             if (directory == null || parsed.positionals().size() > 1) {
                 throw new IllegalArgumentException(USAGE);

@@ -44,7 +44,8 @@ public final class Salvage {
 
     /** Reports the damaged files, and the changes that are lost or uncertain. */
     static void describe(SavedGrid grid, Consumer<String> notes) {
-        grid.damage().forEach(damage -> notes.accept(String.valueOf(damage.cause().getMessage())));
+        grid.damage()
+                .forEach(damage -> notes.accept(String.valueOf(damage.cause().getMessage())));
         grid.lostEntries().ifPresent(notes);
         grid.uncommittedWarnings().forEach(notes);
     }

@@ -428,7 +428,8 @@ public final class SavedGrid implements AutoCloseable {
 
                                 @Override
                                 public void lost(long first, long last, boolean setAside, CorruptionException cause) {
-                                    notes.accept("lost: queue " + holder.settings().name() + ", sequence " + sequence);
+                                    notes.accept(
+                                            "lost: queue " + holder.settings().name() + ", sequence " + sequence);
                                 }
                             });
                 }
@@ -452,13 +453,17 @@ public final class SavedGrid implements AutoCloseable {
 
     private void streamElement(QueueState source, long sequence, byte[] body, ContentSink to) {
         SavedReasons reasons = new SavedReasons(
-                bodies, queuesOfStore(state, source.created()), firstReasonAfterCheckpoint(source.created()), cause -> {});
+                bodies,
+                queuesOfStore(state, source.created()),
+                firstReasonAfterCheckpoint(source.created()),
+                cause -> {});
         int dead = source.contains(sequence) ? 0 : 1;
         to.queue(new ContentSink.Queue(
                 source.settings(), state.level(), 1 - dead, dead, source.deadLetters(), false, 0, source.provenance()));
-        to.element(source.origin() == null
-                ? SavedItems.element(state, source, sequence, body, number -> reasons.get(sequence, number))
-                : SavedElement.redriven(body));
+        to.element(
+                source.origin() == null
+                        ? SavedItems.element(state, source, sequence, body, number -> reasons.get(sequence, number))
+                        : SavedElement.redriven(body));
     }
 
     private boolean isInternal(String map) {

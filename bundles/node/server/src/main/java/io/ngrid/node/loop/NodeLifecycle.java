@@ -135,7 +135,8 @@ final class NodeLifecycle {
                             : StorageReport.WAY_OUT_OF_ONE);
         }
         if (MissingFileException.caused(failure)) {
-            return failure.getMessage() + ". If only files of queues are missing, restart the node. If the whole directory is lost, "
+            return failure.getMessage()
+                    + ". If only files of queues are missing, restart the node. If the whole directory is lost, "
                     + (ConfiguredPeers.hasRemote(config) ? "start this node with an empty one" : "restore a backup");
         }
         if (failure instanceof StorageException) {

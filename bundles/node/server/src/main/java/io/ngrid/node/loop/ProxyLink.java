@@ -136,7 +136,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     @Override
     public void send(Request request) {
-        batches.send(request);
+        batches.send(request, proxy.batchBytes());
     }
 
     private void sendNow(Request request) {

@@ -1,8 +1,5 @@
 package io.ngrid.node.backup;
 
-import io.ngrid.storage.backup.BackupCheck;
-import io.ngrid.spi.storage.FileCheck;
-import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,9 +14,11 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.storage.backup.BackupCheck;
 import io.ngrid.storage.file.NioDisk;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
@@ -39,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -311,9 +311,11 @@ class SalvageTest {
         flip(backup, "checkpoint-", "prices");
         assertThat(export(backup)).isFalse();
         assertThat(notes).filteredOn(note -> note.contains("is corrupt")).hasSize(1);
-        assertThat(exportCommand("--queue", "orders", backup.toString())).contains("names of the queues are lost", "omit --queue");
+        assertThat(exportCommand("--queue", "orders", backup.toString()))
+                .contains("names of the queues are lost", "omit --queue");
         assertThat(exportCommand("--sequence", "9", backup.toString())).endsWith("export: OK");
-        assertThat(text(home.resolve("export"))).containsOnlyOnce(Base64.getEncoder().encodeToString("<order".getBytes(StandardCharsets.UTF_8)));
+        assertThat(text(home.resolve("export")))
+                .containsOnlyOnce(Base64.getEncoder().encodeToString("<order".getBytes(StandardCharsets.UTF_8)));
         assertThat(export(backup)).isFalse();
         assertThat(restoreOffline(backup)).contains("restore: FAILED", "ngrid:import");
         try (NGridNode node = start("new")) {
@@ -356,15 +358,19 @@ class SalvageTest {
     void singleElementsAreExportedByTheirSequences() throws IOException {
         flip(data, "queues", "<order 8>");
         for (String absent : List.of("1", "8", "99", "0", "x")) {
-            assertThat(exportCommand("--queue", "orders", "--sequence", absent, data.toString())).contains("export: FAILED");
+            assertThat(exportCommand("--queue", "orders", "--sequence", absent, data.toString()))
+                    .contains("export: FAILED");
         }
         try (NGridNode node = start("new")) {
             for (String sequence : List.of("2", "9", "42")) {
-                assertThat(exportCommand("--queue", "orders.dlq", "--sequence", sequence, data.toString())).endsWith("export: OK");
+                assertThat(exportCommand("--queue", "orders.dlq", "--sequence", sequence, data.toString()))
+                        .endsWith("export: OK");
                 ((NodeView) node).importLines(home.resolve("export"), true, line -> {});
             }
             assertThat(orders(node)).containsExactly("<order 9>", "<order 42>");
-            assertThat(orders(node).deadLetters(0, 9)).extracting(DeadLetter::reason).containsExactly("<reason>");
+            assertThat(orders(node).deadLetters(0, 9))
+                    .extracting(DeadLetter::reason)
+                    .containsExactly("<reason>");
         }
     }
 

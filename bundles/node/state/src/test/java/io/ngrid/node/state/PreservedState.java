@@ -98,7 +98,7 @@ final class PreservedState {
             "GridState.ended",
             "GridState.hash",
             "GridState.mapsMemory",
-"ElementOptions.damaged",
+            "ElementOptions.damaged",
             "QueueState.created",
             "QueueState.head",
             "QueueState.tail",

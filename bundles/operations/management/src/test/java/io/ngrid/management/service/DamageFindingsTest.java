@@ -62,7 +62,10 @@ class DamageFindingsTest {
         Finding finding = only(report("node-2", lost(1)), report("node-3", lost(1)));
         assertThat(finding.severity()).isEqualTo(Finding.Severity.CRITICAL);
         assertThat(finding.summary()).contains("Queue orders", "(sequence 1)", "node-1 could not be asked");
-        assertThat(finding.advice()).startsWith("Start or reconnect node-1").contains("backup", "damage.md").endsWith("ngrid:element-delete orders 1");
+        assertThat(finding.advice())
+                .startsWith("Start or reconnect node-1")
+                .contains("backup", "damage.md")
+                .endsWith("ngrid:element-delete orders 1");
     }
 
     @Test

@@ -10,10 +10,17 @@ final class Backlog {
     /** After this time without a late call, a burst of the initial size is admitted again. */
     private static final long RECOVERY_NANOS = 10_000_000_000L;
 
+    /** The longest wait that the current window may predict, as a multiple of the target. */
+    private static final int MAX_TARGETS = 4;
+
     private final AdaptiveWindow window;
     private final long targetNanos;
     private long lastLateNanos;
     private boolean congested;
+
+    /** The measured drain rate is several round trips old when the window of the calls in flight shrinks. */
+    private long maxBytes = Long.MAX_VALUE;
+
     private long lastIdOfOutage;
     private volatile long limit = Long.MAX_VALUE;
 
@@ -33,7 +40,7 @@ final class Backlog {
         lastIdOfOutage = lastId;
     }
 
-    void onSucceeded(PendingCall<?> call, long now) {
+    void onSucceeded(PendingCall<?> call, CallWindow flow, long now) {
         if (targetNanos == 0 || !call.inBacklog || (call instanceof PendingWrite write && write.waitedBefore)) {
             return;
         }
@@ -45,6 +52,7 @@ final class Backlog {
             congested = true;
             lastLateNanos = now;
         }
+        maxBytes = flow.bytesSentWithin(MAX_TARGETS * targetNanos);
         congested &= now - lastLateNanos < RECOVERY_NANOS;
         // The target is in addition to the time in flight, which a shorter backlog would not reduce.
         double lateness = (double) (now - call.submittedNanos) / (now - call.sentNanos + targetNanos);
@@ -53,8 +61,9 @@ final class Backlog {
 
     /** Without a leader there is no rate, and an application that is starting must not be blocked. */
     void publish(boolean hasLeader) {
-        long next =
-                targetNanos > 0 && hasLeader ? Math.max(window.limit(), congested ? 0 : INITIAL_BYTES) : Long.MAX_VALUE;
+        long next = targetNanos > 0 && hasLeader
+                ? Math.min(maxBytes, Math.max(window.limit(), congested ? 0 : INITIAL_BYTES))
+                : Long.MAX_VALUE;
         if (limit != next) {
             limit = next;
         }

@@ -87,7 +87,7 @@ final class CallCompleter {
     // ---- results
 
     void succeed(PendingRead read, GridClient.ReadResult result, long now) {
-        backlog.onSucceeded(read, now);
+        backlog.onSucceeded(read, reads.flow, now);
         remove(read, now);
         deliver(read, result, result.answer() instanceof Answer.Failed);
     }
@@ -95,7 +95,7 @@ final class CallCompleter {
     /** Completes a write whose sequence is settled. */
     void succeed(PendingWrite write, GridClient.WriteResult result, long now) {
         untrack(write, now);
-        backlog.onSucceeded(write, now);
+        backlog.onSucceeded(write, writes.flow, now);
         if (write.orphaned) {
             out.complete(() -> write.unclaimed(result));
         } else if (write.withdrawn && write.hasToWait(result)) {

@@ -10,6 +10,8 @@ final class CallWindow {
     private static final long INITIAL_ANSWER_BYTES = 4 << 10;
     private static final int ANSWER_SMOOTHING = 8;
     private static final long MAX_JITTER_NANOS = 1_000_000_000;
+    private static final long SLOW_NANOS = 100_000_000;
+    private static final long MIN_BATCH_BYTES = 32 << 10;
 
     private final AdaptiveWindow window;
     private long chargedBytes;
@@ -32,6 +34,16 @@ final class CallWindow {
     /** The bytes that may still be sent. The last call may exceed them. */
     long room() {
         return window.limit() - chargedBytes;
+    }
+
+    /** The largest batch. A window that travels as one batch would leave each slow link idle while it crosses the next one. */
+    long batchBytes() {
+        return responseNanos() < SLOW_NANOS ? Long.MAX_VALUE : Math.max(MIN_BATCH_BYTES, window.limit() / 4);
+    }
+
+    /** The bytes that may be pending if the last call is to be sent within a time. */
+    long bytesSentWithin(long nanos) {
+        return (long) (window.limit() * (1 + (double) nanos / Math.max(1, responseNanos())));
     }
 
     /** The moving average of the answers whose size cannot be predicted. */

@@ -590,6 +590,11 @@ public final class ClientProxy {
 
     // ---- sending
 
+    /** The size up to which consecutive writes should be combined [R8]. */
+    public long batchBytes() {
+        return writes.flow.batchBytes();
+    }
+
     /** Runs after every event: sends the requests that may be sent, and reports changes of the waiters. */
     private void flush() {
         completer.backlog.publish(connection.canSend());

@@ -112,7 +112,9 @@ public final class Checkpointer {
     public void tick(GridState state, long releaseIndex, boolean spaceNeeded, long nowNanos) {
         long index = store.checkpoints().index();
         boolean dirty = schedule.update(state, nowNanos);
-        boolean due = isRequested(index, state.appliedIndex()) || schedule.isDue(state, spaceNeeded, nowNanos) || store.repairs().isCheckpointDamaged();
+        boolean due = isRequested(index, state.appliedIndex())
+                || schedule.isDue(state, spaceNeeded, nowNanos)
+                || store.repairs().isCheckpointDamaged();
         boolean repairs = store.repairs().needsCheckpoint() && nowNanos - startedNanos >= REPAIR_INTERVAL_NANOS;
         if (!running && !paused && backoff.isDue(nowNanos) && ((dirty && due) || repairs)) {
             startedNanos = nowNanos;

@@ -35,7 +35,7 @@ final class FsyncMonitor {
     private int outpacedWrites;
 
     /** By how much in total. Equally busy disks overtake each other for a few writes by chance. */
-private long outpacedNanos;
+    private long outpacedNanos;
 
     private @Nullable String problem;
 
@@ -71,7 +71,7 @@ private long outpacedNanos;
         if (timing && upTo >= ticket) {
             timing = false;
             outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrites + 1 : 0;
- outpacedNanos = outpacedWrites == 0 ? 0 : outpacedNanos + nowNanos - startNanos - followerNanos;
+            outpacedNanos = outpacedWrites == 0 ? 0 : outpacedNanos + nowNanos - startNanos - followerNanos;
             boolean isSlow = nowNanos - startNanos >= slowNanos;
             slowWrites = isSlow ? slowWrites + 1 : 0;
             slowWritesNanos = isSlow ? slowWritesNanos + nowNanos - startNanos : 0;
@@ -90,7 +90,8 @@ private long outpacedNanos;
 
     /** Whether the followers of this leader take about as long, as under a load that saturates all disks. */
     boolean keepsUpWithFollowers() {
-        return outpacedWrites < MIN_SLOW_WRITES || (outpacedWrites < SLOW_WRITES && outpacedNanos < SLOW_WRITES * slowNanos);
+        return outpacedWrites < MIN_SLOW_WRITES
+                || (outpacedWrites < SLOW_WRITES && outpacedNanos < SLOW_WRITES * slowNanos);
     }
 
     /** Logs when the disk becomes slow or hangs, and when it recovers. */

@@ -161,10 +161,11 @@ final class BodyExchange {
                 examined++) {
             long sequence = request.sequences().get(examined);
             try {
-                if (!store.bodies().inMemory(request.queue(), sequence) && store.repairs().lacks(request.queue(), sequence)) {
- continue; // an exception for each element of a truncated file would take seconds
-}
-byte[] body = store.bodies().read(request.queue(), sequence);
+                if (!store.bodies().inMemory(request.queue(), sequence)
+                        && store.repairs().lacks(request.queue(), sequence)) {
+                    continue; // an exception for each element of a truncated file would take seconds
+                }
+                byte[] body = store.bodies().read(request.queue(), sequence);
                 found.add(new BodyResponse.Body(sequence, body));
                 bytes += body.length;
             } catch (UnfinishedException shortage) {

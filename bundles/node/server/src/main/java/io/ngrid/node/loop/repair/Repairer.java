@@ -1,10 +1,7 @@
 package io.ngrid.node.loop.repair;
 
-import java.util.UUID;
-import java.util.Map;
-import java.util.TreeMap;
-import io.ngrid.node.command.Command;
 import io.ngrid.api.NodeId;
+import io.ngrid.node.command.Command;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.RetryTimer;
@@ -30,8 +27,11 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -72,7 +72,7 @@ public final class Repairer {
 
     private final long filesRepairedBefore;
     private final RetryTimer backoff = new RetryTimer();
-private final RetryTimer renewal = new RetryTimer();
+    private final RetryTimer renewal = new RetryTimer();
     private final List<Runnable> retries = new ArrayList<>();
 
     private long discoveries;
@@ -158,7 +158,9 @@ private final RetryTimer renewal = new RetryTimer();
         List<Runnable> due = List.copyOf(retries);
         retries.clear();
         due.forEach(Runnable::run);
-        noteChanges(now); renewCheckpoint(now); List<Repairs.DamagedFile> files = repairs.files();
+        noteChanges(now);
+        renewCheckpoint(now);
+        List<Repairs.DamagedFile> files = repairs.files();
         if (running == null && files.isEmpty() && setAside.count() == 0) {
             completed = new Round(files);
             missedVoter = false;
@@ -174,14 +176,18 @@ private final RetryTimer renewal = new RetryTimer();
     }
 
     /** An idle leader needs one more entry to replace a damaged checkpoint. Closing an unknown session has no other effect. */
-private void renewCheckpoint(long now) {
- if (!repairs.isCheckpointDamaged()) { renewal.succeeded(); } else if (leads && renewal.isDue(now) && host.state().appliedIndex() == store.checkpoints().index()) {
-   renewal.failed(now);
-   host.propose(new Command.CloseSession(new UUID(0, 0)));
- }
-}
+    private void renewCheckpoint(long now) {
+        if (!repairs.isCheckpointDamaged()) {
+            renewal.succeeded();
+        } else if (leads
+                && renewal.isDue(now)
+                && host.state().appliedIndex() == store.checkpoints().index()) {
+            renewal.failed(now);
+            host.propose(new Command.CloseSession(new UUID(0, 0)));
+        }
+    }
 
-private void noteChanges(long now) {
+    private void noteChanges(long now) {
         long found = repairs.discoveries();
         roundRequested |= found != discoveries || peers.arrivals() != arrivals || host.isLeader() != leads;
         if (!missedVoter && votersExcept(peers.all(now)).isEmpty()) {
@@ -204,7 +210,11 @@ private void noteChanges(long now) {
                 files.stream()
                         .map(Repairs.DamagedFile::damage)
                         .filter(text -> !text.isEmpty())
-                        .findFirst().orElse(repairs.isCheckpointDamaged() ? "the checkpoint is damaged, and will be replaced after the next write" : ""),
+                        .findFirst()
+                        .orElse(
+                                repairs.isCheckpointDamaged()
+                                        ? "the checkpoint is damaged, and will be replaced after the next write"
+                                        : ""),
                 completed.missingCount,
                 lost,
                 lost == 0
@@ -269,7 +279,13 @@ private void noteChanges(long now) {
                 LOG.warn(
                         "event=reasons_lost node={} queue={} count={}; the elements are not affected",
                         self.node(),
-                        host.state().queues().values().find(each -> each.created() == QueueState.createdOf(queue)).map(each -> each.settings().name()).getOrElse("(deleted)"), fetched.unavailable().size());
+                        host.state()
+                                .queues()
+                                .values()
+                                .find(each -> each.created() == QueueState.createdOf(queue))
+                                .map(each -> each.settings().name())
+                                .getOrElse("(deleted)"),
+                        fetched.unavailable().size());
                 fetched.unavailable().forEach(number -> repairs.supply(queue, number, LOST_REASON));
                 done.accept(new BodyExchange.Fetched(fetched.examined(), List.of(), fetched.answered()));
             } else {
@@ -309,7 +325,7 @@ private void noteChanges(long now) {
         private long unavailable;
 
         private long missingCount;
-private final Map<String, Long> missingByQueue = new TreeMap<>();
+        private final Map<String, Long> missingByQueue = new TreeMap<>();
         private final List<Integrity.Element> missing = new ArrayList<>();
 
         Round(List<Repairs.DamagedFile> files) {
@@ -368,7 +384,8 @@ private final Map<String, Long> missingByQueue = new TreeMap<>();
         private void giveUp(Repairs.DamagedFile file, BodyExchange.Fetched fetched) {
             List<Integrity.Element> queued = setAside.unavailable(file.queue(), fetched.unavailable());
             unavailable += fetched.unavailable().size();
-            missingCount += queued.size(); queued.forEach(element -> missingByQueue.merge(element.queue(), 1L, Long::sum));
+            missingCount += queued.size();
+            queued.forEach(element -> missingByQueue.merge(element.queue(), 1L, Long::sum));
             missing.addAll(queued.subList(0, Math.min(queued.size(), Integrity.MAX_LISTED - missing.size())));
             unasked.addAll(votersExcept(fetched.answered()));
         }

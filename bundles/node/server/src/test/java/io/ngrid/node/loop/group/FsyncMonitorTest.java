@@ -33,6 +33,18 @@ class FsyncMonitorTest {
     }
 
     @Test
+    void followerThatIsAheadForAFewWritesDoesNotOutpaceTheLeader() {
+        for (int i = 0; i < 8; i++) {
+            assertThat(monitor.keepsUpWithFollowers()).isTrue();
+            monitor.staged(++ticket, 1, now);
+            monitor.acknowledgedByFollower(1, now + 150 * MILLI);
+            now += 300 * MILLI;
+            monitor.flushed(ticket, now);
+        }
+        assertThat(monitor.keepsUpWithFollowers()).isFalse();
+    }
+
+    @Test
     void threeVerySlowWritesAreEnough() {
         write(5_000);
         write(5_000);
