@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of the {@link LoadSimulation} at ten times the capacity, each for one rule of [E8] or [R8]. */
 class LoadTest {
@@ -86,6 +87,14 @@ class LoadTest {
                 10,
                 false,
                 Disturbance.ONE_LINK_BREAKS));
+    }
+
+    /** Slow links with a long delay, windows of one element, and saturated disks that overtake each other. */
+    @ParameterizedTest
+    @ValueSource(longs = {920_040, 920_140, 920_336, 920_476, 920_532})
+    @Tag("full")
+    void progressesInRareCombinations(long seed) {
+        run(LoadPlan.of(seed));
     }
 
     @ParameterizedTest
