@@ -101,11 +101,17 @@ final class StatusCheck {
     }
 
     /** That warning outlasts its cause by several seconds. */
- private boolean isVoterReportedBehind() {
-  return running().stream().anyMatch(node -> !status(node).activity().stability().impairments().votersBehind().isEmpty());
- }
+    private boolean isVoterReportedBehind() {
+        return running().stream()
+                .anyMatch(node -> !status(node)
+                        .activity()
+                        .stability()
+                        .impairments()
+                        .votersBehind()
+                        .isEmpty());
+    }
 
- private void compare(Expected expected) {
+    private void compare(Expected expected) {
         NodeStatus status = running().stream()
                 .filter(node -> node.id().equals(expected.node()))
                 .map(StatusCheck::status)

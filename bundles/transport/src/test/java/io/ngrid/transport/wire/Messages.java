@@ -1,7 +1,5 @@
 package io.ngrid.transport.wire;
 
-import io.ngrid.spi.message.BodyRequest;
-import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
@@ -12,6 +10,8 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.ClockReport;
@@ -76,8 +76,9 @@ final class Messages {
                 new SnapshotChunk(number(), position(), number(), number(), bytes()),
                 new SnapshotAck(number(), position(), number(), SnapshotAck.Outcome.values()[random.nextInt(3)]),
                 new BodyRequest(number(), number(), List.of(number(), number())),
-new BodyResponse(number(), number(), number(), number(), List.of(new BodyResponse.Body(number(), bytes()))),
-new ClientRequest(bytes()),
+                new BodyResponse(
+                        number(), number(), number(), number(), List.of(new BodyResponse.Body(number(), bytes()))),
+                new ClientRequest(bytes()),
                 new ClientResponse(bytes()),
                 new ManagementMessage(bytes()),
                 new ClockReport(number(), number(), number(), number(), number(), flag()),

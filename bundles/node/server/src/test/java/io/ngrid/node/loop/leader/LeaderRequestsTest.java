@@ -25,7 +25,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.spi.Member;
-import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.StorageException;
 import java.util.Collections;
 import java.util.List;
@@ -984,10 +983,11 @@ class LeaderRequestsTest {
         leader.bodies.lost = false;
         leader.bodies.corrupt = true;
         leader.send(new Request.Read(SESSION, 2, 0, 1_000, new Query.Browse("q", 0, 1)));
-        leader.confirm(); assertThat(leader.responses()).isEmpty();
-assertThat(leader.repairs).hasSize(1);
-leader.repairs.get(0).accept(List.of());
-assertThat(leader.responses()).singleElement().isInstanceOf(Response.NotAnswered.class);
+        leader.confirm();
+        assertThat(leader.responses()).isEmpty();
+        assertThat(leader.repairs).hasSize(1);
+        leader.repairs.get(0).accept(List.of());
+        assertThat(leader.responses()).singleElement().isInstanceOf(Response.NotAnswered.class);
     }
 
     @Test
