@@ -129,7 +129,7 @@ public final class SegmentRepairs implements Repairs {
     void checkPresent(long queue, QueueStore store) throws IOException {
         List<QueueSegment> segments = store.segments();
         QueueSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
-        if (last != null && !last.isPresent(disk)) {
+        if (last != null && last.damage() == null && !last.isPresent(disk)) {
             report(queue, store, last, last.path() + " was deleted, moved or replaced");
         }
     }
