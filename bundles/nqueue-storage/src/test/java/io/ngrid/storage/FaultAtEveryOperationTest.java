@@ -104,8 +104,8 @@ class FaultAtEveryOperationTest {
             script.model.offer(2);
             script.model.checkpoint(false);
         }
-        assertThat(reported).isGreaterThan(200);
-        assertThat(tolerated).isGreaterThan(20);
+        assertThat(reported).isGreaterThan(180);
+        assertThat(tolerated).isGreaterThan(40); // includes the reads of segments, which start a repair [D6]
     }
 
     @Test

@@ -285,6 +285,7 @@ final class GroupModel {
         assertThat(end).isGreaterThanOrEqualTo(durable.size()).isLessThanOrEqualTo(appended.size());
         appended.subList((int) end, appended.size()).clear();
         durableUpTo(end);
+        group.repairs().opened(liveBodies());
         apply(end);
         check();
     }

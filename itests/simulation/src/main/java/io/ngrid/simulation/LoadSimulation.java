@@ -81,10 +81,19 @@ final class LoadSimulation {
 
         if (plan.disturbance() != LoadPlan.Disturbance.NONE) {
             disturb();
-            cluster.time().runFor(recoveryNanos());
+            recover();
             // One election replaces the leader, and a second one can return leadership to the highest ID.
             require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
             checkSteadyLoad("after the fault", control, epoch(), longLeases);
+        }
+    }
+
+    /** Leadership can return late, and the calls that are then in flight may still time out. */
+    private void recover() {
+        cluster.time().runFor(recoveryNanos() - plan.operationTimeoutNanos());
+        long epoch = epoch();
+        if (cluster.time().tryRunUntil(() -> epoch() != epoch, plan.operationTimeoutNanos())) {
+            cluster.time().runFor(plan.operationTimeoutNanos());
         }
     }
 

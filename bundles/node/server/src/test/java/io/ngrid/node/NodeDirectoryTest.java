@@ -147,7 +147,7 @@ class NodeDirectoryTest {
             assertThatThrownBy(lost::get).hasCauseInstanceOf(NGridException.class);
             assertThat(node.reason())
                     .contains(data().toString())
-                    .endsWith("If the whole directory is lost, restore a backup")
+                    .endsWith("If it is lost, restore a backup")
                     .doesNotContain("restart the node");
             assertThat(data()).doesNotExist();
         }

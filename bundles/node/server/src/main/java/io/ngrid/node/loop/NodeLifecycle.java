@@ -136,7 +136,8 @@ final class NodeLifecycle {
         }
         if (MissingFileException.caused(failure)) {
             return failure.getMessage()
-                    + ". If only files of queues are missing, restart the node. If the whole directory is lost, "
+                    + (String.valueOf(failure.getMessage()).contains("/queues/")
+? ". If only files of queues are missing, start the node again, and it repairs them. If the whole directory is lost, " : ". If it is lost, ")
                     + (ConfiguredPeers.hasRemote(config) ? "start this node with an empty one" : "restore a backup");
         }
         if (failure instanceof StorageException) {

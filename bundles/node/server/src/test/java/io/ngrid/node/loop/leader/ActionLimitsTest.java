@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.command.ElementAction;
 import static io.ngrid.node.loop.leader.ActionTable.BODY;
 import static io.ngrid.node.loop.leader.ActionTable.MINUTE;
 import static io.ngrid.node.loop.leader.ActionTable.QUEUE;
@@ -285,7 +286,10 @@ class ActionLimitsTest {
                 }
             }
             Result result = lastResult();
-            if (result instanceof Result.Failed failed) {
+            if (action instanceof ElementAction.ReturnDamaged) { // it has passed all limits if it finds no result to amend
+return !(result instanceof Result.Failed failed && failed.reason() == Result.Reason.BAD_COMMAND);
+}
+if (result instanceof Result.Failed failed) {
                 assertThat(failed.message())
                         .matches(".*does not fit, because queue q is full|subscription q of topic t is full .*");
                 return true;
