@@ -27,7 +27,10 @@ final class DamageSimulation {
     /** Above this seed, only every eighth run is of this kind. */
     private static final long LAST_DEDICATED_SEED = 1_100_000;
 
-    private final long seed;
+    /** A node that lacks more entries may need another snapshot. */
+private static final int ENTRIES_IN_FLIGHT = 2;
+
+private final long seed;
     private final SplittableRandom random;
     private final SimulatedCluster cluster;
     private final ElementDamage damage;
@@ -116,11 +119,11 @@ final class DamageSimulation {
         awaitProgress(queues.get(0));
         absent.resume();
         cluster.startAll();
-        long index = cluster.monitor().states.latest().appliedIndex();
+        
         damaging = false; // at this rate, every snapshot could meet new damage
         cluster.time().runFor(SECOND);
         await(
-                () -> absent.state() != null && absent.state().appliedIndex() >= index,
+                () -> absent.state() != null && absent.state().appliedIndex() >= cluster.monitor().states.latest().appliedIndex() - ENTRIES_IN_FLIGHT,
                 60,
                 () -> absent + " does not catch up");
         damaging = true;

@@ -84,7 +84,7 @@ record LoadPlan(
         return bytes * SimulatedCluster.SECOND * copies / portRate + 2 * bytes * SimulatedCluster.SECOND / diskRate;
     }
 
-    /** The longest delay of a renewal that the manual allows for [R8]. */
+    /** The longest delay of a renewal that has reached the leader [R8]. The manual adds the time for one element on its way there. */
     long renewalDelayNanos() {
         return 2 * ELECTION_TIMEOUT + (callers() + 2) * transferNanos(Math.max(elementBytes, 64 << 10));
     }

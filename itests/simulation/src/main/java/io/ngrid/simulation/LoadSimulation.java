@@ -62,7 +62,7 @@ final class LoadSimulation {
     private void run() {
         cluster.trace().note(plan.toString());
         form();
-        List<LoadLock> shortLeases = lockOnEachNode(plan.renewalDelayNanos());
+        List<LoadLock> shortLeases = lockOnEachNode(plan.renewalDelayNanos() + plan.transferNanos(plan.elementBytes()));
         List<LoadLock> longLeases = lockOnEachNode(recoveryNanos());
         limitMachines();
         long epoch = epoch();

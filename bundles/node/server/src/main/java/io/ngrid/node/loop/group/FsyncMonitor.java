@@ -70,7 +70,9 @@ final class FsyncMonitor {
     void flushed(long upTo, long nowNanos) {
         if (timing && upTo >= ticket) {
             timing = false;
-            outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrites + 1 : 0;
+            // On equally saturated disks, the leader's batches are larger, and take up to twice as long.
+long thirds = followerNanos < slowNanos ? 2 : 1;
+outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * thirds ? outpacedWrites + 1 : 0;
             outpacedNanos = outpacedWrites == 0 ? 0 : outpacedNanos + nowNanos - startNanos - followerNanos;
             boolean isSlow = nowNanos - startNanos >= slowNanos;
             slowWrites = isSlow ? slowWrites + 1 : 0;
