@@ -228,10 +228,10 @@ class SnapshotTest {
     }
 
     /**
-     * [D2] The leader has not read its corrupt segment since the damage, and learns of it from the snapshot's receiver.
+     * [D6] The leader has not read its corrupt segment since the damage, and learns of it from the snapshot's receiver.
      */
     @Test
-    void H43_leaderWithCorruptSnapshotStepsDown() {
+    void H43_leaderRepairsItsCorruptSnapshot() {
         SimulatedCluster cluster = cluster(40);
         cluster.startAll();
         create(cluster);
@@ -251,9 +251,9 @@ class SnapshotTest {
         lagging.start();
         awaitEqual(cluster, lagging);
 
-        assertThat(cluster.awaitLeader()).isNotSameAs(leader);
-        cluster.time().runUntil(() -> leader.is(NodeState.FOLLOWER), 20 * SimulatedCluster.SECOND);
-        assertThat(leader.status().storageId()).as("the storage was rebuilt").isNotEqualTo(storage);
+        assertThat(cluster.awaitLeader()).isSameAs(leader);
+assertThat(leader.integrity().repairedFiles()).isOne();
+assertThat(leader.status().storageId()).as("the storage was kept").isEqualTo(storage);
     }
 
     /** [D1], [C1] The voter stays up and connected but accepts nothing more. No node may retain its log for it. */

@@ -1,4 +1,5 @@
 package io.ngrid.node.state;
+import java.util.Collections;
 
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueState;
@@ -61,7 +62,7 @@ public final class ReferencedBodies implements Checkpoints.LiveBodies {
     @Override
     public LongStream between(long queue, long first, long last) {
         boolean reasons = queue != QueueState.createdOf(queue);
-        TreeSet<Long> polled = new TreeSet<>(Set.of(Long.MAX_VALUE));
+        TreeSet<Long> polled = new TreeSet<>(Collections.singleton(Long.MAX_VALUE));
         polls.getOrDefault(queue, List.of()).forEach(taken -> polled.addAll(taken.sequences()));
         LongUnaryOperator ceiling = from -> {
             long next = polled.tailSet(from).first();

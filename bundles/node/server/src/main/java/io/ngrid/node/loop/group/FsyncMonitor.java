@@ -80,9 +80,10 @@ outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * thirds ? outpaced
         }
     }
 
-    /** Whether a write has been in flight for so long that it may never complete. */
+    /** Whether a write has been in flight for so long that it may never complete. After slow writes it gets more time, because overload
+ * can queue two election timeouts of work [R8]. */
     boolean isHung(long nowNanos) {
-        return timing && nowNanos - startNanos >= 2 * timeoutNanos;
+        return timing && nowNanos - startNanos >= 2 * timeoutNanos + Math.min(slowWritesNanos, 2 * timeoutNanos);
     }
 
     /** True after eight consecutive slow writes, or at least three that together exceed eight times the threshold. */
