@@ -283,15 +283,22 @@ class CheckpointTest {
         var group = storage.openGroup();
         var loaded = group.checkpoints().load();
         assertThat(loaded).isNotNull();
-        group.repairs().opened(model.liveBodies()); try { model.live()
-                .forEach((queue, sequences) -> sequences.forEach(sequence ->
-                        assertThat(group.bodies().read(queue, sequence)).isEqualTo(GroupModel.body(queue, sequence))));
-} catch (CorruptionException e) {
-assertThat(group.repairs().files()).extracting(file -> file.path()).containsExactly(e.file());
-}
-// Damage outside the live elements fails no read, but must still be reported [D6].
-if (!group.repairs().files().isEmpty()) { var file = group.repairs().files().get(0);
- throw new CorruptionException(file.path(), Long.parseLong(file.damage().replaceAll(".* at offset (\\d+):.*", "$1")), file.damage());
-}
-}
+        group.repairs().opened(model.liveBodies());
+        try {
+            model.live()
+                    .forEach((queue, sequences) -> sequences.forEach(
+                            sequence -> assertThat(group.bodies().read(queue, sequence))
+                                    .isEqualTo(GroupModel.body(queue, sequence))));
+        } catch (CorruptionException e) {
+            assertThat(group.repairs().files()).extracting(file -> file.path()).containsExactly(e.file());
+        }
+        // Damage outside the live elements fails no read, but must still be reported [D6].
+        if (!group.repairs().files().isEmpty()) {
+            var file = group.repairs().files().get(0);
+            throw new CorruptionException(
+                    file.path(),
+                    Long.parseLong(file.damage().replaceAll(".* at offset (\\d+):.*", "$1")),
+                    file.damage());
+        }
+    }
 }

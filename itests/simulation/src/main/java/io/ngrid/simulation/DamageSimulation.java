@@ -28,9 +28,9 @@ final class DamageSimulation {
     private static final long LAST_DEDICATED_SEED = 1_100_000;
 
     /** A node that lacks more entries may need another snapshot. */
-private static final int ENTRIES_IN_FLIGHT = 2;
+    private static final int ENTRIES_IN_FLIGHT = 2;
 
-private final long seed;
+    private final long seed;
     private final SplittableRandom random;
     private final SimulatedCluster cluster;
     private final ElementDamage damage;
@@ -119,11 +119,13 @@ private final long seed;
         awaitProgress(queues.get(0));
         absent.resume();
         cluster.startAll();
-        
+
         damaging = false; // at this rate, every snapshot could meet new damage
         cluster.time().runFor(SECOND);
         await(
-                () -> absent.state() != null && absent.state().appliedIndex() >= cluster.monitor().states.latest().appliedIndex() - ENTRIES_IN_FLIGHT,
+                () -> absent.state() != null
+                        && absent.state().appliedIndex()
+                                >= cluster.monitor().states.latest().appliedIndex() - ENTRIES_IN_FLIGHT,
                 60,
                 () -> absent + " does not catch up");
         damaging = true;

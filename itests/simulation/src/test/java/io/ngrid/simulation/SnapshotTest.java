@@ -252,8 +252,8 @@ class SnapshotTest {
         awaitEqual(cluster, lagging);
 
         assertThat(cluster.awaitLeader()).isSameAs(leader);
-assertThat(leader.integrity().repairedFiles()).isOne();
-assertThat(leader.status().storageId()).as("the storage was kept").isEqualTo(storage);
+        assertThat(leader.integrity().repairedFiles()).isOne();
+        assertThat(leader.status().storageId()).as("the storage was kept").isEqualTo(storage);
     }
 
     /** [D1], [C1] The voter stays up and connected but accepts nothing more. No node may retain its log for it. */

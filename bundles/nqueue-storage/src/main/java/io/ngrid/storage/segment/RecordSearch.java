@@ -120,9 +120,11 @@ final class RecordSearch {
             return valid;
         }
         valid = verifyAt(new StoredRecord(header, SplicedSegment.NOT_IN_LOG));
-        // The log segment can also hold a body that this file stores itself. That copy would give the record a wrong end.
-boolean isInline = shape.hasHeaderAt(header.end(false)) && bytes.header(header.end(false)).follows(header);
-StoredRecord found = valid == null && !isInline ? bodies.find(header, splices) : null;
+        // The log segment can also hold a body that this file stores itself. That copy would give the record a wrong
+        // end.
+        boolean isInline = shape.hasHeaderAt(header.end(false))
+                && bytes.header(header.end(false)).follows(header);
+        StoredRecord found = valid == null && !isInline ? bodies.find(header, splices) : null;
         return found == null ? valid : verifyAt(found);
     }
 

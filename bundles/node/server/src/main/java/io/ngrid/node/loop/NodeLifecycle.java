@@ -137,7 +137,8 @@ final class NodeLifecycle {
         if (MissingFileException.caused(failure)) {
             return failure.getMessage()
                     + (String.valueOf(failure.getMessage()).contains("/queues/")
-? ". If only files of queues are missing, start the node again, and it repairs them. If the whole directory is lost, " : ". If it is lost, ")
+                            ? ". If only files of queues are missing, start the node again, and it repairs them. If the whole directory is lost, "
+                            : ". If it is lost, ")
                     + (ConfiguredPeers.hasRemote(config) ? "start this node with an empty one" : "restore a backup");
         }
         if (failure instanceof StorageException) {

@@ -1,5 +1,4 @@
 package io.ngrid.node.state;
-import java.util.Collections;
 
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueState;
@@ -7,6 +6,7 @@ import io.ngrid.node.state.session.SessionState;
 import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.storage.Checkpoints;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

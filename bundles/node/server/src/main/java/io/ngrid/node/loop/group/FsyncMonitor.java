@@ -71,8 +71,8 @@ final class FsyncMonitor {
         if (timing && upTo >= ticket) {
             timing = false;
             // On equally saturated disks, the leader's batches are larger, and take up to twice as long.
-long thirds = followerNanos < slowNanos ? 2 : 1;
-outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * thirds ? outpacedWrites + 1 : 0;
+            long thirds = followerNanos < slowNanos ? 2 : 1;
+            outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * thirds ? outpacedWrites + 1 : 0;
             outpacedNanos = outpacedWrites == 0 ? 0 : outpacedNanos + nowNanos - startNanos - followerNanos;
             boolean isSlow = nowNanos - startNanos >= slowNanos;
             slowWrites = isSlow ? slowWrites + 1 : 0;
@@ -81,7 +81,7 @@ outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * thirds ? outpaced
     }
 
     /** Whether a write has been in flight for so long that it may never complete. After slow writes it gets more time, because overload
- * can queue two election timeouts of work [R8]. */
+     * can queue two election timeouts of work [R8]. */
     boolean isHung(long nowNanos) {
         return timing && nowNanos - startNanos >= 2 * timeoutNanos + Math.min(slowWritesNanos, 2 * timeoutNanos);
     }

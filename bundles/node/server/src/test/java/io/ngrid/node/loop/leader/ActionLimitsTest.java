@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.command.ElementAction;
 import static io.ngrid.node.loop.leader.ActionTable.BODY;
 import static io.ngrid.node.loop.leader.ActionTable.MINUTE;
 import static io.ngrid.node.loop.leader.ActionTable.QUEUE;
@@ -21,6 +20,7 @@ import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
@@ -286,10 +286,11 @@ class ActionLimitsTest {
                 }
             }
             Result result = lastResult();
-            if (action instanceof ElementAction.ReturnDamaged) { // it has passed all limits if it finds no result to amend
-return !(result instanceof Result.Failed failed && failed.reason() == Result.Reason.BAD_COMMAND);
-}
-if (result instanceof Result.Failed failed) {
+            if (action
+                    instanceof ElementAction.ReturnDamaged) { // it has passed all limits if it finds no result to amend
+                return !(result instanceof Result.Failed failed && failed.reason() == Result.Reason.BAD_COMMAND);
+            }
+            if (result instanceof Result.Failed failed) {
                 assertThat(failed.message())
                         .matches(".*does not fit, because queue q is full|subscription q of topic t is full .*");
                 return true;
