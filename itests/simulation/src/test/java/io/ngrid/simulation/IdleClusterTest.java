@@ -30,6 +30,7 @@ class IdleClusterTest {
     @Tag("slow")
     void H39_sessionsHeartbeatsWaitingCallsAndViewsWriteNothing() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
+        cluster.template().option("storage.check.interval", "off"); // it saves its progress [D8]
         cluster.startAll();
         cluster.awaitLeader();
         GridClient first = cluster.node(1).client();
