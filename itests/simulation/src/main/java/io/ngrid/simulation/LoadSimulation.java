@@ -81,20 +81,24 @@ final class LoadSimulation {
 
         if (plan.disturbance() != LoadPlan.Disturbance.NONE) {
             disturb();
-            recover();
+            recover(epoch);
             // One election replaces the leader, and a second one can return leadership to the highest ID.
             require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
             checkSteadyLoad("after the fault", control, epoch(), longLeases);
         }
     }
 
-    /** Leadership can return late, and the calls that are then in flight may still time out. */
-    private void recover() {
-        cluster.time().runFor(recoveryNanos() - plan.operationTimeoutNanos());
-        long epoch = epoch();
-        if (cluster.time().tryRunUntil(() -> epoch() != epoch, plan.operationTimeoutNanos())) {
-            cluster.time().runFor(plan.operationTimeoutNanos());
+    /** After an election, the resent calls take up to one timeout, and those that wait for them can still time out. */
+    private void recover(long epochBefore) {
+        long end = cluster.time().now() + recoveryNanos();
+        long settled = end;
+        for (long epoch = epochBefore; cluster.time().now() < end; epoch = epoch()) {
+            cluster.time().runFor(ELECTION_TIMEOUT / 10);
+            if (epoch() != epoch) {
+                settled = cluster.time().now() + plan.operationTimeoutNanos() + plan.renewalDelayNanos();
+            }
         }
+        cluster.time().runFor(Math.max(0, settled - end));
     }
 
     /** The buffers must drain before a fault is noticed, and the calls in flight are sent again. */

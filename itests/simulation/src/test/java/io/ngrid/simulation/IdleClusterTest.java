@@ -30,9 +30,9 @@ class IdleClusterTest {
     @Tag("slow")
     void H39_sessionsHeartbeatsWaitingCallsAndViewsWriteNothing() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
-        cluster.template().option("storage.check.interval", "off"); // it saves its progress [D8]
         cluster.startAll();
         cluster.awaitLeader();
+        cluster.time().runFor(610 * SECOND); // the first pass of the weekly check saves its progress [D8]
         GridClient first = cluster.node(1).client();
         cluster.await(first.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         cluster.await(first.write(new QueueAction.Offer("orders", List.of(new byte[9])), 20 * SECOND));
