@@ -285,6 +285,7 @@ final class GroupModel {
         assertThat(end).isGreaterThanOrEqualTo(durable.size()).isLessThanOrEqualTo(appended.size());
         appended.subList((int) end, appended.size()).clear();
         durableUpTo(end);
+        group.repairs().opened(liveBodies());
         apply(end);
         check();
     }
@@ -376,5 +377,14 @@ final class GroupModel {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Opens a disk whose checkpoint has the current state, without reading its bodies. */
+    void reopen(MemoryDisk damaged) {
+        disk = damaged;
+        ticket = 0;
+        storage = NodeStorage.open(disk, options, random);
+        group = storage.openGroup();
+        group.repairs().opened(liveBodies());
     }
 }

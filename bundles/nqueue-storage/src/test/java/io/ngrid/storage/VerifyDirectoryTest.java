@@ -131,7 +131,7 @@ class VerifyDirectoryTest {
                 .anyMatch(line -> line.startsWith("group-0/log/0000000000000001.log")
                         && line.contains("CORRUPT")
                         && line.contains("at offset " + offset + ": "));
-        assertThat(result.lines).anyMatch(line -> line.startsWith("Keep a copy of the directory."));
+        assertThat(result.lines).anyMatch(line -> line.startsWith("Do not delete the directory:"));
         assertThat(result.last()).startsWith("verify: CORRUPT corrupt=1 files=");
     }
 
@@ -215,5 +215,19 @@ class VerifyDirectoryTest {
                 .first()
                 .asString()
                 .startsWith("verify: FAILED a\\u001b[31m\\nverify: OK\\u202eb does not exist");
+    }
+
+    @Test
+    void advisesAStartIfOnlyQueueFilesAreDamaged() throws Exception {
+        try (Stream<Path> files = Files.walk(data)) {
+            Files.delete(files.filter(file -> file.toString().endsWith(".seg"))
+                    .findFirst()
+                    .orElseThrow());
+        }
+        Result result = verify(data);
+        assertThat(result.exit).isEqualTo(1);
+        assertThat(String.join(" ", result.lines))
+                .contains("Start it", "ngrid:findings")
+                .doesNotContain("aside");
     }
 }

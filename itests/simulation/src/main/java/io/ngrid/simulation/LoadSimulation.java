@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +62,7 @@ final class LoadSimulation {
     private void run() {
         cluster.trace().note(plan.toString());
         form();
-        List<LoadLock> shortLeases = lockOnEachNode(plan.renewalDelayNanos());
+        List<LoadLock> shortLeases = lockOnEachNode(plan.renewalDelayNanos() + plan.transferNanos(plan.elementBytes()));
         List<LoadLock> longLeases = lockOnEachNode(recoveryNanos());
         limitMachines();
         long epoch = epoch();
@@ -82,11 +81,24 @@ final class LoadSimulation {
 
         if (plan.disturbance() != LoadPlan.Disturbance.NONE) {
             disturb();
-            cluster.time().runFor(recoveryNanos());
+            recover(epoch);
             // One election replaces the leader, and a second one can return leadership to the highest ID.
             require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
             checkSteadyLoad("after the fault", control, epoch(), longLeases);
         }
+    }
+
+    /** After an election, the resent calls take up to one timeout, and those that wait for them can still time out. */
+    private void recover(long epochBefore) {
+        long end = cluster.time().now() + recoveryNanos();
+        long settled = end;
+        for (long epoch = epochBefore; cluster.time().now() < end; epoch = epoch()) {
+            cluster.time().runFor(ELECTION_TIMEOUT / 10);
+            if (epoch() != epoch) {
+                settled = cluster.time().now() + plan.operationTimeoutNanos() + plan.renewalDelayNanos();
+            }
+        }
+        cluster.time().runFor(Math.max(0, settled - end));
     }
 
     /** The buffers must drain before a fault is noticed, and the calls in flight are sent again. */
@@ -220,18 +232,7 @@ final class LoadSimulation {
 
     private Simulation.Outcome outcome(@Nullable Violation violation) {
         long answered = sum(caller -> caller.completed + caller.notExecuted);
-        return new Simulation.Outcome(
-                plan.seed(),
-                cluster.time().now(),
-                1,
-                answered + sum(caller -> caller.unknown),
-                answered,
-                ElectionStats.Sample.NONE,
-                Set.of(),
-                Set.of(),
-                cluster.trace().digest(),
-                violation == null ? null : violation.rule(),
-                violation == null ? null : violation.getMessage(),
-                violation == null ? List.of() : cluster.trace().last());
+        return Simulation.Outcome.of(
+                plan.seed(), cluster, 1, answered + sum(caller -> caller.unknown), answered, violation);
     }
 }

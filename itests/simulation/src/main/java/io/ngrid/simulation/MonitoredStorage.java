@@ -12,12 +12,16 @@ import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.storage.CheckProgress;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.storage.Seed;
@@ -144,6 +148,21 @@ final class MonitoredStorage implements Storage {
     }
 
     @Override
+    public Identity moveAside() {
+        return delegate.moveAside();
+    }
+
+    @Override
+    public List<KeptCopy> keptCopies() {
+        return delegate.keptCopies();
+    }
+
+    @Override
+    public void deleteKeptCopy(String directory, Consumer<String> deleting) {
+        delegate.deleteKeptCopy(directory, deleting);
+    }
+
+    @Override
     public StorageReport verify(Consumer<String> reading) {
         return delegate.verify(reading);
     }
@@ -188,6 +207,31 @@ final class MonitoredStorage implements Storage {
         public void saveClock(SavedClock clock) {
             group.saveClock(clock);
             monitor.time.saved(copy.member, clock);
+        }
+
+        @Override
+        public Repairs repairs() {
+            return group.repairs();
+        }
+
+        @Override
+        public CheckProgress checkProgress() {
+            return group.checkProgress();
+        }
+
+        @Override
+        public void saveCheckProgress(CheckProgress progress) {
+            group.saveCheckProgress(progress);
+        }
+
+        @Override
+        public void verifyMetadata(Consumer<String> reading) {
+            group.verifyMetadata(reading);
+        }
+
+        @Override
+        public @Nullable FileCheck metadataDamage() {
+            return group.metadataDamage();
         }
 
         @Override
@@ -405,6 +449,11 @@ final class MonitoredStorage implements Storage {
         @Override
         public long epochAt(long index) {
             return log.epochAt(index);
+        }
+
+        @Override
+        public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
+            return log.entriesUnlessDamaged(fromIndex, maxBytes);
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.StorageOptions;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
@@ -280,6 +281,12 @@ final class SimulatedNode {
             clearDamage();
         }
         NodeEngine running = engine;
+        // A repair would otherwise hide a missing fsync.
+        if (!diskFault
+                && !cluster.hasDamagedElements
+                && (integrity().repairedFiles() > 0 || !integrity().isIntact())) {
+            cluster.monitor().fail("[D2]", id() + " finds damage without a disk fault: " + integrity());
+        }
         NodeStatus status = running == null ? null : running.status();
         if (status != null && status != checkedStatus) {
             checkedStatus = status;
@@ -508,6 +515,10 @@ final class SimulatedNode {
     /** The source of map change notifications. */
     MapWatch maps() {
         return Objects.requireNonNull(engine).watch();
+    }
+
+    Integrity integrity() {
+        return engine == null ? Integrity.NONE : engine.integrity();
     }
 
     MemoryDisk disk() {

@@ -91,13 +91,24 @@ final class StatusCheck {
             cluster.time().runFor(SAMPLE_NANOS);
             List<Expected> current = expected();
             // A node sends no heartbeats while it installs a snapshot, although it is connected.
-            if (!current.equals(expected) || cluster.monitor().logs.installs() != installs) {
+            if (!current.equals(expected) || cluster.monitor().logs.installs() != installs || isVoterReportedBehind()) {
                 expected = current;
                 since = cluster.time().now();
             }
         }
         expected.forEach(this::compare);
         cluster.monitor().check();
+    }
+
+    /** That warning outlasts its cause by several seconds. */
+    private boolean isVoterReportedBehind() {
+        return running().stream()
+                .anyMatch(node -> !status(node)
+                        .activity()
+                        .stability()
+                        .impairments()
+                        .votersBehind()
+                        .isEmpty());
     }
 
     private void compare(Expected expected) {

@@ -32,6 +32,7 @@ class IdleClusterTest {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
         cluster.startAll();
         cluster.awaitLeader();
+        cluster.time().runFor(610 * SECOND); // the first pass of the weekly check saves its progress [D8]
         GridClient first = cluster.node(1).client();
         cluster.await(first.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         cluster.await(first.write(new QueueAction.Offer("orders", List.of(new byte[9])), 20 * SECOND));

@@ -18,6 +18,7 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
 import io.ngrid.node.schedule.Scheduler;
+import io.ngrid.node.state.ElementStamps;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
@@ -27,6 +28,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.LatencyHistogram;
@@ -38,6 +40,7 @@ import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +54,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
@@ -153,6 +158,31 @@ final class RunningNode extends NodeHandle
                 (last, epoch) -> Recovery.request(parts.storage, parts.config.dataDirectory(), last, epoch);
         return LeaderCalls.await(
                 parts.engine.operations().forceRecover(really ? marker : null), "while inspecting the voters");
+    }
+
+    @Override
+    public String deleteKeptFiles(String directory) {
+        return LeaderCalls.await(
+                parts.engine.operations().deleteKeptCopies(List.of(directory)), "while deleting the kept files");
+    }
+
+    @Override
+    public List<ElementStore.Stamped> damagedElements(String queue) {
+        GridState state = applied();
+        QueueState found = state.queue(queue);
+        if (found == null) {
+            return List.of();
+        }
+        return Stream.concat(damaged(found), damaged(state.deadLettersOf(found)))
+                .distinct() // a queue without a separate dead-letter queue is asked twice
+                .sorted(Comparator.comparingLong(ElementStore.Stamped::sequence))
+                .toList();
+    }
+
+    private static Stream<ElementStore.Stamped> damaged(QueueState queue) {
+        return LongStream.iterate(
+                        queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1))
+                .mapToObj(sequence -> new ElementStore.Stamped(sequence, ElementStamps.of(queue.record(sequence))));
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -119,22 +120,21 @@ public final class BackupWriter {
         }
         forceDirectories(disk, "");
         CheckpointFile written;
+        Map<Long, List<Long>> gaps;
         try {
-            written = PinnedSnapshot.verify(
-                    disk,
-                    snapshot.parts().get(0).name(),
-                    "queues",
-                    file -> request.progress().copied(copied, snapshot.length()));
+            written = CheckpointFile.open(disk, snapshot.parts().get(0).name());
+            gaps = PinnedSnapshot.verify(
+                    disk, written, "queues", file -> request.progress().copied(copied, snapshot.length()));
         } catch (CorruptionException e) {
             throw new CorruptionException(
                     e.file(), e.offset(), e.detail() + ", or the node's own file is damaged: see ngrid:log-verify");
         }
         List<String> content = List.copyOf(request.describer()
-                .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state())));
+                .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state()), gaps));
         LogPosition at = new LogPosition(snapshot.epoch(), snapshot.index());
         new Manifest(identity, request.cluster(), at, request.taken().toString(), request.logTime(), content, files)
                 .write(disk);
-        return new Backup(at, position, content);
+        return new Backup(at, position, content, gaps);
     }
 
     /** Copies one file and returns its SHA-256. */

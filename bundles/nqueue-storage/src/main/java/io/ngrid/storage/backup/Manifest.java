@@ -5,6 +5,7 @@ import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
@@ -133,7 +134,7 @@ public record Manifest(
             }
         }
         List<String> content = lines.stream()
-                .filter(line -> line.matches("# (queue|map) .*"))
+                .filter(line -> line.matches("# (queue|map) .*") || line.startsWith("# " + Backup.LACKS))
                 .map(line -> line.substring(2))
                 .toList();
         try {

@@ -3,6 +3,7 @@ package io.ngrid.storage.checkpoint;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Checkpoints;
+import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.IncomingSnapshot;
@@ -12,6 +13,7 @@ import io.ngrid.storage.file.Leftovers;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
+import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -155,10 +157,10 @@ public final class CheckpointStore implements Checkpoints {
                     "checkpoint at " + at.index() + " is older than the current one at " + index.get());
         }
         written = null;
-        if (at.index() == index.get()) { // nothing has changed; never overwrite the file that CURRENT points to
-            return 0;
-        }
         try {
+            if (at.index() == index.get()) { // nothing has changed; never overwrite the file that CURRENT points to
+                return current != null && bodies.repairs().needsCheckpoint() ? relist(current, at, live) : 0;
+            }
             long before = bodies.diskBytes();
             Map<Long, List<ListedSegment>> queues = bodies.write(at, live, state::checkDeadline);
             long size = writeFile(at, queues, state);
@@ -171,6 +173,40 @@ public final class CheckpointStore implements Checkpoints {
             failure = e; // [D1]
             throw e;
         }
+    }
+
+    /**
+     * Atomically replaces the current checkpoint with one that lists repaired segments [D6]. The repair cannot wait for another entry,
+     * because the quorum for that entry may need a snapshot first. It does wait for the readers of the checkpoint.
+     */
+    private long relist(CheckpointFile old, FrozenBounds at, LiveBodies live) throws IOException {
+        try {
+            CheckpointFile.open(disk, old.path);
+        } catch (IOException | CorruptionException e) {
+            throw new IOException(
+                    bodies.repairs().checkpointUnreadable(old.path, e).getMessage(), e);
+        }
+        Map<Long, List<ListedSegment>> queues = bodies.writeRepairs(at, live);
+        if (queues.equals(old.queues())) {
+            bodies.onPublished(at, queues);
+        } else if (!pins.isPinned(old.path)) {
+            String temporary = old.path + QueueSegment.TEMP_SUFFIX;
+            leftovers.forget(temporary);
+            try {
+                old.writeRelisted(temporary, at, queues);
+                CheckpointFile verified = CheckpointFile.open(disk, temporary).at(old.path);
+                synchronized (this) {
+                    if (!pins.isPinned(old.path)) {
+                        StorageFailures.rename(disk, directory(), temporary, old.path);
+                        bytes = verified.size();
+                        release(at, new Written(at, queues, bytes), null, verified);
+                    }
+                }
+            } finally {
+                leftovers.delete(temporary);
+            }
+        }
+        return bytes;
     }
 
     private long writeFile(FrozenBounds at, Map<Long, List<ListedSegment>> queues, StateWriter state)
@@ -234,6 +270,7 @@ public final class CheckpointStore implements Checkpoints {
         bodies.onPublished(at, next.queues);
         if (old != null) {
             obsoleteFiles.add(old.path);
+            bodies.repairs().metadata().forget(SegmentRepairs::isOfCheckpoint);
         }
         obsoleteFiles.removeIf(this::delete);
     }
@@ -268,9 +305,11 @@ public final class CheckpointStore implements Checkpoints {
     public synchronized @Nullable Snapshot pin() {
         CheckpointFile file = current;
         try {
-            return file == null ? null : new PinnedSnapshot(disk, pins, file, CurrentFile.bodies(group, generation));
-        } catch (IOException e) {
-            throw StorageFailures.of(disk, "read " + file.path, e);
+            return file == null
+                    ? null
+                    : new PinnedSnapshot(disk, pins, file, bodies.repairs(), CurrentFile.bodies(group, generation));
+        } catch (IOException | CorruptionException e) {
+            throw bodies.repairs().checkpointUnreadable(file.path, e);
         }
     }
 

@@ -42,6 +42,7 @@ public final class SegmentedLog implements ChangeLog {
     private List<LogChange> staged = new ArrayList<>();
     private long stagedBytes;
 
+    private volatile Consumer<Exception> onDamage = damage -> {};
     private volatile long flushedIndex;
     private volatile @Nullable Throwable failure;
 
@@ -154,6 +155,26 @@ public final class SegmentedLog implements ChangeLog {
         }
     }
 
+    public void reportDamageTo(Consumer<Exception> listener) {
+        onDamage = listener;
+    }
+
+    @Override
+    public List<LogEntry> entriesUnlessDamaged(long fromIndex, int maxBytes) {
+        try {
+            return entries(fromIndex, maxBytes);
+        } catch (StorageException e) {
+            long covered = checkpointIndex.getAsLong();
+            if (fromIndex > covered
+                    || !StorageFailures.isDamage(e.getCause() instanceof IOException cause ? cause : e)) {
+                throw e;
+            }
+            onDamage.accept(e);
+            discardBefore(covered + 1);
+            return List.of();
+        }
+    }
+
     @Override
     public synchronized void append(long ticket, List<LogEntry> entries) {
         advanceTicket(ticket);
@@ -198,6 +219,10 @@ public final class SegmentedLog implements ChangeLog {
                 first = Math.max(first, segment.firstIndex);
             }
         }
+        discardBefore(first);
+    }
+
+    private synchronized void discardBefore(long first) {
         if (first > firstIndex) {
             firstIndex = first;
             runs.discardBefore(first - 1);

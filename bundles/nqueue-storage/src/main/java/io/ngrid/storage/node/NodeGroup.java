@@ -9,12 +9,15 @@ import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.storage.CheckProgress;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.ShortageException;
@@ -35,10 +38,12 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code group-0} directory, which holds the vote, the log and the checkpoints. */
 public final class NodeGroup implements Group {
@@ -128,6 +133,7 @@ public final class NodeGroup implements Group {
                     options.largeBodyBytes(),
                     index::get,
                     reserve::release);
+            log.reportDamageTo(failure -> bodies.repairs().metadata().report(LOG, failure));
             bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
             CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
             done = true;
@@ -167,11 +173,15 @@ public final class NodeGroup implements Group {
 
     @Override
     public void saveHistories(List<StorageHistories.Known> known) {
+        save(HistoriesFile.NAME, () -> HistoriesFile.write(disk, DIRECTORY, known));
+    }
+
+    private void save(String name, StorageFailures.Change write) {
         checkpoints.checkFailure();
         try {
-            HistoriesFile.write(disk, DIRECTORY, known);
+            write.apply();
         } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "write " + HistoriesFile.NAME, e);
+            throw StorageFailures.unfinished(disk, "write " + name, e);
         } catch (StorageException e) {
             checkpoints.stop(e);
             throw e;
@@ -185,15 +195,22 @@ public final class NodeGroup implements Group {
 
     @Override
     public void saveClock(SavedClock clock) {
-        checkpoints.checkFailure();
-        try {
-            ClockFile.write(disk, clock);
-        } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "write " + ClockFile.PATH, e);
-        } catch (StorageException e) {
-            checkpoints.stop(e);
-            throw e;
-        }
+        save(ClockFile.PATH, () -> ClockFile.write(disk, clock));
+    }
+
+    @Override
+    public CheckProgress checkProgress() {
+        return CheckFile.read(disk);
+    }
+
+    @Override
+    public void saveCheckProgress(CheckProgress progress) {
+        save(CheckFile.PATH, () -> CheckFile.write(disk, progress));
+    }
+
+    @Override
+    public Repairs repairs() {
+        return bodies.repairs();
     }
 
     @Override
@@ -277,17 +294,46 @@ public final class NodeGroup implements Group {
 
     @Override
     public StorageReport verify(Consumer<String> onFile) {
+        return verify(true, onFile);
+    }
+
+    @Override
+    public void verifyMetadata(Consumer<String> onFile) {
+        verify(false, onFile);
+    }
+
+    @Override
+    public @Nullable FileCheck metadataDamage() {
+        List<FileCheck> damaged = bodies.repairs().metadata().files();
+        return damaged.isEmpty() ? null : damaged.get(damaged.size() - 1);
+    }
+
+    private StorageReport verify(boolean withQueues, Consumer<String> onFile) {
         try {
             DirectoryCheck check = new DirectoryCheck(disk, path -> {
                 checkOpen();
                 onFile.accept(path);
             });
-            StorageReport report = check.verifyOnline(log, votes, checkpoints).report();
+            StorageReport report =
+                    check.verifyOnline(log, votes, checkpoints, withQueues).report();
             checkOpen(); // a concurrent close invalidates the report
+            reportDamage(report);
             return report;
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify " + DIRECTORY, e);
         }
+    }
+
+    private void reportDamage(StorageReport report) {
+        List<FileCheck> others = new ArrayList<>();
+        for (FileCheck file : report.files()) {
+            boolean damaged = file.verdict() == FileCheck.Verdict.CORRUPT
+                    && !file.content().equals(DirectoryCheck.WITH_GAPS);
+            if (damaged && !bodies.repairs().report(file.file(), file.file() + " is corrupt: " + file.note())) {
+                others.add(file);
+            }
+        }
+        bodies.repairs().verified(others);
     }
 
     @Override
@@ -297,7 +343,16 @@ public final class NodeGroup implements Group {
             if (snapshot == null || identity == null) {
                 throw new IllegalStateException("there is no checkpoint yet");
             }
-            return BackupWriter.write(snapshot, identity, order);
+            long discoveries = repairs().discoveries();
+            try {
+                return BackupWriter.write(snapshot, identity, order);
+            } catch (StorageException e) {
+                if (e instanceof CorruptionException || repairs().discoveries() != discoveries) {
+                    // The next attempt should not fail at the next damaged file.
+                    verify(file -> order.progress().copied(0, snapshot.length()));
+                }
+                throw e;
+            }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + IdentityFile.NAME, e);
         }

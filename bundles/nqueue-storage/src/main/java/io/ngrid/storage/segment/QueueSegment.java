@@ -4,6 +4,7 @@ import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.MissingFileException;
 import io.ngrid.storage.file.OffsetIndex;
 import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.RecordWriter;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,12 @@ public final class QueueSegment {
     /** Set before the segment is shared, if its large bodies are in a log segment. */
     @Nullable
     SplicedLayout spliced;
+
+    /** Describes the damage that a reader of a replicated queue has found [D6]. */
+    private volatile @Nullable String damage;
+
+    /** The number of elements whose records are {@linkplain Records#GAP gaps}. The footer stores it as its epoch. */
+    long gaps;
 
     long count;
     private long bytes;
@@ -121,8 +129,25 @@ public final class QueueSegment {
     }
 
     /** Returns the file name of a segment or of its n-th compacted copy. */
-    static String name(long first, int copy) {
+    public static String name(long first, int copy) {
         return Segments.name(first, copy == 0 ? SUFFIX : "-" + copy + SUFFIX);
+    }
+
+    /** Stands for a listed segment that cannot be opened. Only the state knows its sequences; see {@link QueueStore#locateUnopened}. */
+    static QueueSegment unopened(
+            SegmentFiles files,
+            String directory,
+            SegmentHeader header,
+            QueueStore.ListedSegment listed,
+            Exception cause)
+            throws IOException {
+        String path = Segments.path(directory, listed.name());
+        QueueSegment segment = new QueueSegment(path, listed.copy(), files.unavailable(path), header);
+        segment.length = listed.length();
+        segment.sealed = listed.sealed();
+        segment.count = listed.live();
+        segment.markDamaged(describe(path, cause));
+        return segment;
     }
 
     /** Opens a segment for a single pass. */
@@ -187,8 +212,22 @@ public final class QueueSegment {
                         0,
                         "the segment holds " + segment.count + " elements, but the checkpoint lists " + listed.live());
             }
-            return new Content(segment.count, size - listed.length());
+            return new Content(segment.count, size - listed.length(), segment.readGaps());
         }
+    }
+
+    private List<Long> readGaps() throws IOException {
+        List<Long> sequences = new ArrayList<>();
+        RecordReader reader = reader(length, WINDOW);
+        for (long at = SegmentHeader.BYTES; sequences.size() < gaps; at += reader.size()) {
+            if (!reader.read(at)) {
+                throw corruption(at, "invalid record");
+            }
+            if (reader.kind() == Records.GAP) {
+                sequences.add(reader.index());
+            }
+        }
+        return sequences;
     }
 
     /**
@@ -196,8 +235,41 @@ public final class QueueSegment {
      *
      * @param elements the number of elements
      * @param trailingBytes the number of bytes after the listed length
+     * @param gaps the elements that have no body
      */
-    public record Content(long elements, long trailingBytes) {}
+    public record Content(long elements, long trailingBytes, List<Long> gaps) {}
+
+    public @Nullable String damage() {
+        return damage;
+    }
+
+    public void markDamaged(String description) {
+        damage = description;
+    }
+
+    /** Describes a failure to read a segment. */
+    public static String describe(String path, Exception failure) {
+        return failure instanceof CorruptionException
+                ? String.valueOf(failure.getMessage())
+                : path + " cannot be read: " + failure.getMessage();
+    }
+
+    public long gaps() {
+        return gaps;
+    }
+
+    /** Whether it is damaged or has gaps. Only a repair may then replace it. */
+    public boolean needsRepair() {
+        return damage != null || gaps > 0;
+    }
+
+    /** The paths of the files that it has replaced, if those may hold bodies that it lacks. They need not exist. */
+    public List<String> originals() {
+        String directory = path.substring(0, path.lastIndexOf('/') + 1);
+        return IntStream.range(0, needsRepair() ? copy : 0)
+                .mapToObj(earlier -> directory + name(first(), earlier))
+                .toList();
+    }
 
     public String path() {
         return path;
@@ -220,7 +292,7 @@ public final class QueueSegment {
 
     /** Deletes the file, and first its link to a log segment. The directory is not synced. */
     void deleteFiles(Disk disk) throws IOException {
-        if (spliced != null) {
+        if (spliced != null || damage != null) {
             disk.delete(SplicedLayout.linkPath(path));
         }
         disk.delete(path);
@@ -324,6 +396,21 @@ public final class QueueSegment {
         return header.size() == SegmentHeader.AFTER_UNSYNCED;
     }
 
+    /** Whether its path still names its file. */
+    public boolean isPresent(Disk disk) throws IOException {
+        try {
+            file.checkPresent();
+            return disk.exists(path);
+        } catch (MissingFileException e) {
+            return false;
+        }
+    }
+
+    /** The offset from which a read seeks an element. */
+    public long seekOffset(long sequence) {
+        return offsets.floor(sequence, SegmentHeader.BYTES);
+    }
+
     public long fileSize() throws IOException {
         return file.size();
     }
@@ -390,7 +477,7 @@ public final class QueueSegment {
 
     /** Seals the segment with its footer, and hands all records to the operating system. */
     void writeFooter(RecordWriter out, long flushed) throws IOException {
-        out.add(Records.FOOTER, 0, last, 0, flushed, footer(out.offset()));
+        out.add(Records.FOOTER, gaps, last, 0, flushed, footer(out.offset()));
         out.drain();
         length = out.offset();
         sealed = true;
@@ -429,6 +516,7 @@ public final class QueueSegment {
         in.getLong();
         last = in.getLong();
         count = in.getLong();
+        gaps = reader.epoch();
         bytes = in.getLong();
         for (long indexEntries = in.getLong(); indexEntries > 0; indexEntries--) {
             offsets.maybeAdd(in.getLong(), in.getLong());
@@ -446,8 +534,9 @@ public final class QueueSegment {
         long flushed = 0;
         boolean proven = true;
         while (reader.read(at) && reader.previousCrc() == crc && follows(reader)) {
-            if (reader.kind() == Records.ELEMENT) {
+            if (hasSequence(reader)) {
                 addElement(reader.index(), at, reader.payloadLength());
+                gaps += reader.kind() == Records.GAP ? 1 : 0;
             }
             proven = reader.kind() != Records.ELEMENT;
             flushed = reader.flushed();
@@ -487,7 +576,11 @@ public final class QueueSegment {
     }
 
     private boolean follows(RecordReader record) {
-        return record.kind() == Records.SEAL || (record.kind() == Records.ELEMENT && record.index() > last);
+        return record.kind() == Records.SEAL || (hasSequence(record) && record.index() > last);
+    }
+
+    private static boolean hasSequence(RecordReader record) {
+        return record.kind() == Records.ELEMENT || record.kind() == Records.GAP;
     }
 
     /**
@@ -501,15 +594,15 @@ public final class QueueSegment {
     public record Tail(long offset, int crc, long flushed, boolean sealed) {}
 
     /** Returns the body of an element, or null if the segment does not contain it. Thread-safe. */
-    byte @Nullable [] read(long sequence) throws IOException {
+    public byte @Nullable [] read(long sequence) throws IOException {
         RecordReader reader = reader(length, WINDOW);
         long at = offsets.floor(sequence, SegmentHeader.BYTES);
         while (at < length) {
             if (!reader.read(at)) {
                 throw corruption(at, "invalid record while seeking element " + sequence);
             }
-            if (reader.kind() == Records.ELEMENT && reader.index() >= sequence) {
-                return reader.index() == sequence ? reader.payload() : null;
+            if (hasSequence(reader) && reader.index() >= sequence) {
+                return reader.index() == sequence && reader.kind() == Records.ELEMENT ? reader.payload() : null;
             }
             at += reader.size();
         }
@@ -555,6 +648,11 @@ public final class QueueSegment {
             at += reader.size();
         }
         return size;
+    }
+
+    /** Reports an element of which this node has no intact copy, with the offset from which a read seeks it. */
+    public CorruptionException damagedElement(long sequence) {
+        return corruption(seekOffset(sequence), "element " + sequence + " is damaged");
     }
 
     /** Receives the elements of a segment. */

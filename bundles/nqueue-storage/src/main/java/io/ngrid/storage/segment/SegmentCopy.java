@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Compacts the live elements of consecutive segments into one sealed segment that replaces them. */
 public final class SegmentCopy {
@@ -18,6 +19,16 @@ public final class SegmentCopy {
     private static final long PAGE_BYTES = 1 << 20;
 
     private SegmentCopy() {}
+
+    /** The elements of a copy, in order. */
+    public interface Elements {
+        void writeTo(Sink sink) throws IOException;
+    }
+
+    /** Receives an element. One without a body becomes a {@linkplain Records#GAP gap}. */
+    public interface Sink {
+        void add(long sequence, long time, byte @Nullable [] body) throws IOException;
+    }
 
     /**
      * Durably writes the compacted segment. If this throws, no copy exists.
@@ -32,6 +43,21 @@ public final class SegmentCopy {
             List<QueueSegment> sources,
             int number,
             LongPredicate isLive)
+            throws IOException {
+        return write(files, directory, run, number, sink -> {
+            for (QueueSegment segment : sources) {
+                segment.forEach(PAGE_BYTES, (sequence, time, body) -> {
+                    if (isLive.test(sequence)) {
+                        sink.add(sequence, time, body);
+                    }
+                });
+            }
+        });
+    }
+
+    /** As above, with the given elements. */
+    static QueueSegment write(
+            SegmentFiles files, String directory, List<QueueSegment> run, int number, Elements elements)
             throws IOException {
         Disk disk = files.disk();
         QueueSegment first = run.get(0);
@@ -51,14 +77,12 @@ public final class SegmentCopy {
             file.write(new ByteBuffer[] {header.encode()}, 0);
             RecordWriter out = new RecordWriter(
                     ByteBuffer.allocate(BUFFER_BYTES), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
-            for (QueueSegment segment : sources) {
-                segment.forEach(PAGE_BYTES, (sequence, time, body) -> {
-                    if (isLive.test(sequence)) {
-                        copy.addElement(sequence, out.offset(), body.length);
-                        out.add(Records.ELEMENT, 0, sequence, time, header.base(), body);
-                    }
-                });
-            }
+            elements.writeTo((sequence, time, body) -> {
+                byte[] payload = body == null ? new byte[0] : body;
+                copy.addElement(sequence, out.offset(), payload.length);
+                copy.gaps += body == null ? 1 : 0;
+                out.add(body == null ? Records.GAP : Records.ELEMENT, 0, sequence, time, header.base(), payload);
+            });
             copy.last = last.last;
             copy.writeFooter(out, header.base());
             StorageFailures.force(file, temporary);

@@ -17,6 +17,7 @@ import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
+import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.GatewaySummary;
@@ -33,6 +34,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
 import java.io.ByteArrayOutputStream;
@@ -117,7 +119,13 @@ class CommandsTest {
                     if (results.get(name) instanceof RuntimeException failure) {
                         throw failure;
                     }
-                    return results.get(name);
+                    return results.getOrDefault(
+                            name,
+                            switch (name) {
+                                case "allFindings" -> List.of();
+                                case "damagedElements" -> new DamagedElements(0, List.of());
+                                default -> null;
+                            });
                 }));
     }
 
@@ -463,7 +471,37 @@ class CommandsTest {
     }
 
     @Test
+    void deletesDamagedElementsWithoutReadingThemAndNamesUnaskedMembers() {
+        DamagedElements damaged = new DamagedElements(1, List.of("node-2"));
+        results.put("damagedElement", Optional.of(damaged));
+        results.put("damagedElements", damaged);
+        results.put("deleteDamagedElements", new ChangeResult.DeletedDamaged(damaged));
+        List<String> prompts = new ArrayList<>();
+        Session yes = fake(Session.class, (self, method, args) -> {
+            prompts.add((String) args[0]);
+            return "yes";
+        });
+
+        run(new ElementDeleteCommand(), "queue", ORDERS, "sequence", 5L, "session", yes);
+        run(new ElementDeleteDamagedCommand(), "queue", ORDERS, "session", yes);
+
+        assertThat(prompts).hasSize(2).allMatch(prompt -> prompt.contains("node-2 could not be asked"));
+        assertThat(calls)
+                .contains(" deleteElement[orders, 5]", " deleteDamagedElements[orders, 1]")
+                .doesNotContain(" element[orders, 5]");
+    }
+
+    @Test
+    void describesChecksAndRepairs() {
+        assertThat(NodeStatsCommand.describe(
+                        "node-1", new Integrity(1_500, 2, 1, 3, "", 4, 0, List.of(), List.of(), "")))
+                .isEqualTo(
+                        "Files of node-1: last complete check 1970-01-01T00:00:01Z; repaired 2 elements and 1 file; still damaged: 4 elements and 3 files");
+    }
+
+    @Test
     void deletesElementOnlyAfterYes() {
+        results.put("damagedElement", Optional.empty());
         results.put("element", element(5));
         assertThat(run(new ElementDeleteCommand(), "queue", ORDERS, "sequence", 5L, "session", answering("no")))
                 .isEqualTo("nothing was changed");

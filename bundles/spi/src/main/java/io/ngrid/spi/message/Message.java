@@ -15,6 +15,8 @@ public sealed interface Message
                 ReplicationAck,
                 SnapshotChunk,
                 SnapshotAck,
+                BodyRequest,
+                BodyResponse,
                 ClientRequest,
                 ClientResponse,
                 FormationNotice,

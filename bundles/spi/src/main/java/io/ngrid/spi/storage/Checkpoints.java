@@ -5,6 +5,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkpoints of the state. {@code CURRENT} names the active one. After startup, checkpoint thread only. */
@@ -126,6 +127,15 @@ public interface Checkpoints {
          * @return whether the state refers to the body of a sequence
          */
         LongPredicate of(long queue);
+
+        /**
+         * The live sequences of a queue within an inclusive range, in ascending order. The stream is lazy.
+         *
+         * @since 1.10
+         */
+        default LongStream between(long queue, long first, long last) {
+            return LongStream.rangeClosed(first, last).filter(of(queue));
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.backup.json.JsonLinesReader;
+import io.ngrid.node.backup.json.JsonLinesWriter;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
@@ -18,7 +19,10 @@ import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Checkpoints;
+import io.ngrid.spi.storage.Repairs;
+import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.Selection;
@@ -30,6 +34,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +52,10 @@ import org.slf4j.LoggerFactory;
 public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final long POLL_MILLIS = 500;
+    private static final int MAX_ATTEMPTS = 3;
+
+    /** How long a backup waits for a repair that makes no progress. */
+    private static final long REPAIR_TIMEOUT_NANOS = 60_000_000_000L;
 
     /** Maximum pause between checks for cancellation. */
     private static final long PAUSE_NANOS = 50_000_000L;
@@ -89,6 +98,62 @@ public final class Backups {
         long startNanos = System.nanoTime();
         ProgressReporter progress = new ProgressReporter(listener);
         awaitCheckpoint(acknowledgedIndex(), progress);
+        Backup backup = copyAfterRepairs(target, spare, progress);
+        long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
+        LOG.info(
+                "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
+        String gaps = backup.content().stream()
+                .filter(line -> line.startsWith(Backup.LACKS))
+                .findAny()
+                .orElse("");
+        return (gaps.isEmpty()
+                        ? target + " holds everything"
+                        : "INCOMPLETE: " + target + " " + gaps + " (see ngrid:findings). It holds everything else")
+                + " up to entry " + backup.position().epoch() + ":"
+                + backup.position().index() + ": "
+                + backup.content().stream().filter(line -> !line.equals(gaps)).collect(Collectors.joining(", ")) + "; "
+                + backup.bytes()
+                + " bytes in " + seconds + " s";
+    }
+
+    /** A copy that finds damage starts its repair, and is repeated afterwards [D6]. */
+    private Backup copyAfterRepairs(Path target, long spare, ProgressReporter progress) {
+        for (int attempt = 1; ; attempt++) {
+            Repairs repairs = awaitRepairs(progress);
+            long discoveries = repairs.discoveries();
+            try {
+                return copy(target, spare, progress);
+            } catch (StorageException e) {
+                if (repairs.discoveries() == discoveries || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+                progress.report("found damaged files, and will start again after their repair");
+            }
+        }
+    }
+
+    private Repairs awaitRepairs(ProgressReporter progress) {
+        Integrity before = engine.integrity();
+        for (long deadline = System.nanoTime() + REPAIR_TIMEOUT_NANOS; deadline - System.nanoTime() > 0; ) {
+            Repairs repairs = get(engine.operations().repairs());
+            long pending = repairs.pendingFiles();
+            if (pending == 0) {
+                return repairs;
+            }
+            if (engine.integrity().repairedElements() != before.repairedElements()
+                    || engine.integrity().damagedFiles() != before.damagedFiles()) {
+                before = engine.integrity();
+                deadline = System.nanoTime() + REPAIR_TIMEOUT_NANOS;
+            }
+            progress.reportIfDue(() -> "waiting for the repair of " + pending + " files");
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        throw new IllegalStateException(
+                "this node cannot repair its damaged files now; nothing was written. See ngrid:findings, or take the backup on another node. "
+                        + before.firstDamage());
+    }
+
+    private Backup copy(Path target, long spare, ProgressReporter progress) {
         long logTime = get(engine.operations().logTime());
         CopyState copy = new CopyState();
         CompletableFuture<Backup> written = engine.operations()
@@ -98,22 +163,15 @@ public final class Backups {
                         config.cluster(),
                         Instant.now().truncatedTo(ChronoUnit.SECONDS),
                         logTime,
-                        Backups::describe,
+                        (checkpoint, gaps) -> describe(checkpoint, new BackupGaps(gaps, engine.state())),
                         throttle(copy, step))));
-        Backup backup;
         try {
-            backup = await(written, copy, progress);
+            return await(written, copy, progress);
         } finally {
             // If the progress consumer has thrown, the copy is still running. Cancelling it deletes its files.
             copy.cancelled = true;
             written.handle((done, error) -> true).join();
         }
-        long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
-        LOG.info(
-                "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
-        return target + " holds everything up to entry " + backup.position().epoch() + ":"
-                + backup.position().index() + ": " + String.join(", ", backup.content()) + "; " + backup.bytes()
-                + " bytes in " + seconds + " s";
     }
 
     private long spareBytes(Path target) {
@@ -234,17 +292,18 @@ public final class Backups {
         return e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
     }
 
-    private static List<String> describe(Checkpoints.Loaded checkpoint) throws IOException {
+    private static List<String> describe(Checkpoints.Loaded checkpoint, BackupGaps gaps) throws IOException {
         StateSummary contents = StateSummary.read(checkpoint.state());
         List<String> lines = new ArrayList<>();
         for (StateSummary.Part queue : contents.queues()) {
             if (Names.isTopic(queue.name())) {
                 lines.add("topic " + Names.unqualified(queue.name()));
             } else if (!Names.isTemporary(queue.name())) {
-                lines.add("queue " + queue.name() + " = " + queue.size());
+                lines.add("queue " + queue.name() + " = " + Math.max(0, queue.size() - gaps.count(queue.name())));
             }
         }
         contents.maps().forEach(map -> lines.add("map " + map.name() + " = " + map.size()));
+        gaps.describe().ifPresent(text -> lines.add(Backup.LACKS + text));
         return lines;
     }
 
@@ -260,13 +319,9 @@ public final class Backups {
         ProgressReporter progress = new ProgressReporter(listener);
         try (SavedGrid grid = SavedGrid.open(
                 storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-            grid.uncommittedWarnings().forEach(progress::report);
-            return load(
-                    append,
-                    progress,
-                    to -> grid.streamTo(selection, to, damage -> {
-                        throw damage;
-                    }));
+            Optional<String> lost = Salvage.forRestore(grid, selection, progress::report);
+            String loaded = load(append, progress, to -> grid.streamTo(selection, to));
+            return lost.map(summary -> "DAMAGED, " + summary + "; " + loaded).orElse(loaded);
         }
     }
 

@@ -14,6 +14,7 @@ import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.membership.RefillPolicy;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
@@ -26,12 +27,14 @@ import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,8 +60,11 @@ final class GroupSupervisor implements GroupHost {
     private final MemoryRecovery memory;
     private final LongSupplier clock;
 
-    /** Whether {@link #dropClusterNow} was interrupted, and must be repeated. */
-    private boolean dropping;
+    /** Repeats {@link #leaveNow} if that was interrupted; otherwise null. */
+    private @Nullable Runnable leaving;
+
+    /** Whether the group could not be opened or created for lack of disk space. */
+    private boolean waitsForSpace;
 
     /** The attempts to reopen the group after a lack of memory, since a state was last published. */
     private int attempts;
@@ -101,6 +107,12 @@ final class GroupSupervisor implements GroupHost {
     NodeId leader() {
         ReplicatedGroup group = node.group();
         return group == null || lifecycle.isDegraded() || lifecycle.isRemoved() ? null : group.leader();
+    }
+
+    /** Whether a lack of disk space hinders this node. */
+    boolean lacksSpace() {
+        ReplicatedGroup group = node.group();
+        return group == null ? waitsForSpace : group.lacksSpace();
     }
 
     // ---- opening the group
@@ -207,6 +219,7 @@ final class GroupSupervisor implements GroupHost {
             throw e;
         }
         node.setGroup(group);
+        waitsForSpace = false;
         node.published.groupOpened(bootstrap.state());
         node.status.groupOpened();
         // Before anything is applied, the level is that of the formation entry.
@@ -255,7 +268,7 @@ final class GroupSupervisor implements GroupHost {
             suspension.begin(
                     "the JVM is out of memory (" + OutOfMemory.message(failure) + "); check the application's memory"
                             + " use, or raise -Xmx",
-                    dropping ? this::dropClusterNow : this::reopenIfHeapAvailable,
+                    leaving != null ? leaving : this::reopenIfHeapAvailable,
                     node.now());
         }
         memory.discard(this::degrade);
@@ -276,6 +289,8 @@ final class GroupSupervisor implements GroupHost {
 
     /** Closes the group, and retries the step until it succeeds [D3]. */
     private void suspend(UnfinishedException cause, Runnable step) {
+        Shortage shortage = Shortage.of(cause);
+        waitsForSpace = shortage != null && shortage.isDiskFull();
         suspension.begin(String.valueOf(cause.getMessage()), step, node.now());
         formation.stop();
         boolean large = hasLargeState();
@@ -340,34 +355,40 @@ final class GroupSupervisor implements GroupHost {
         }
     }
 
-    /** Discards this node's damaged files, so that it receives everything from a cluster that works without it [D2]. */
+    /** Moves this node's damaged files aside, so that it receives everything from a cluster that works without it [D2]. */
     void refill(Member leader) {
         LOG.warn(
-                "state=refilling node={} leader={}: deleting the old files, since the other nodes have all data",
+                "state=refilling node={} leader={}: keeping the old files in a subdirectory until the new copy is verified and votes",
                 config.nodeId(),
                 leader);
-        dropCluster();
+        leave(Storage::moveAside);
         lifecycle.reset();
     }
 
+    /** Deletes a provisional cluster, which has never held data [M1]. */
     void dropCluster() {
+        leave(Storage::dropCluster);
+    }
+
+    private void leave(Consumer<Storage> removeFiles) {
         suspension.end();
+        Runnable step = () -> leaveNow(removeFiles);
+        leaving = step;
         try {
-            dropClusterNow();
+            step.run();
         } catch (UnfinishedException e) {
-            suspend(e, this::dropClusterNow);
+            suspend(e, step);
         }
     }
 
-    private void dropClusterNow() {
-        dropping = true;
+    private void leaveNow(Consumer<Storage> removeFiles) {
         ReplicatedGroup group = node.group();
         if (group != null) {
             group.close();
             node.setGroup(null);
         }
-        storage().dropCluster();
-        dropping = false;
+        removeFiles.accept(storage());
+        leaving = null;
         forgetCluster();
         formation.start(null);
         node.reconnect();
@@ -452,6 +473,16 @@ final class GroupSupervisor implements GroupHost {
     void dropState() {
         memory.closed();
         node.published.release();
+    }
+
+    @Override
+    public boolean supports(NodeId peer, int level) {
+        return node.upgrades.supports(peer, level);
+    }
+
+    @Override
+    public IntegrityState integrity() {
+        return node.integrity;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.ngrid.node.loop.membership.UpgradeCoordinator;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The parts of a node that outlive its group, and its open resources: storage, transport and the current group. Event
- * loop only, except {@link #transport} and {@link #published}.
+ * loop only, except {@link #storage}, {@link #transport} and {@link #published}.
  */
 final class NodeContext implements ProxyLink.Host {
     private static final Logger LOG = LoggerFactory.getLogger(NodeContext.class);
@@ -48,6 +49,7 @@ final class NodeContext implements ProxyLink.Host {
     final Connections connections = new Connections();
     final PeerTracker peers = new PeerTracker();
     final NodeMeters meters = new NodeMeters();
+    final IntegrityState integrity = new IntegrityState();
     final ConfiguredPeers configuredPeers;
     final HandshakeIdentity identity;
     final PublishedState published;
@@ -62,7 +64,7 @@ final class NodeContext implements ProxyLink.Host {
     /** Set before the start completes. The storage owns it. */
     volatile @Nullable Disk disk;
 
-    private @Nullable Storage storage;
+    private volatile @Nullable Storage storage;
     private volatile @Nullable Transport transport;
     private @Nullable PeerDispatcher dispatcher;
 

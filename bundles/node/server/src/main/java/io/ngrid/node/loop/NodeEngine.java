@@ -19,10 +19,13 @@ import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -415,5 +418,16 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** Sets the receiver of management messages. It runs on the event loop and must not block. */
     public void onManagement(BiConsumer<NodeId, byte[]> receiver) {
         node.management = receiver;
+    }
+
+    /** The known damage to this node's files. Any thread. */
+    public Integrity integrity() {
+        return node.integrity.get();
+    }
+
+    /** Lists the files from before this node's refills [D2]. Reads the disk, so the thread must never be interrupted [D4]. */
+    public List<KeptCopy> keptCopies() {
+        Storage storage = node.storage();
+        return storage == null ? List.of() : storage.keptCopies();
     }
 }

@@ -128,13 +128,17 @@ final class NodeLifecycle {
     /** Describes a failure and its remedy. */
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
-            return failure.getMessage() + ". Keep a copy of " + config.dataDirectory() + ". "
+            return failure.getMessage() + ". Do not delete " + config.dataDirectory() + ". "
                     + (ConfiguredPeers.hasRemote(config)
-                            ? StorageReport.WAY_OUT_OF_SEVERAL
+                            ? "Once per start, the node moves its files aside and refills from a leader. "
+                                    + StorageReport.WAY_OUT_OF_SEVERAL
                             : StorageReport.WAY_OUT_OF_ONE);
         }
         if (MissingFileException.caused(failure)) {
-            return failure.getMessage() + ". If it is lost, "
+            return failure.getMessage()
+                    + (String.valueOf(failure.getMessage()).contains("/queues/")
+                            ? ". If only files of queues are missing, start the node again, and it repairs them. If the whole directory is lost, "
+                            : ". If it is lost, ")
                     + (ConfiguredPeers.hasRemote(config) ? "start this node with an empty one" : "restore a backup");
         }
         if (failure instanceof StorageException) {

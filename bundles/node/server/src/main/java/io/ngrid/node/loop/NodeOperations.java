@@ -10,6 +10,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.Repairs;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
@@ -48,6 +49,7 @@ public final class NodeOperations {
     private final QuorumLossAnalyzer quorumLoss;
     private final BackgroundFileTask verifyTask;
     private final BackgroundFileTask backupTask;
+    private final BackgroundFileTask deleteTask;
     private final List<StatusRequest> statusRequests = new ArrayList<>();
 
     NodeOperations(NodeContext node, GroupSupervisor supervisor) {
@@ -59,6 +61,8 @@ public final class NodeOperations {
         verifyTask = new BackgroundFileTask(node.dependencies.lanes(), node.loop);
         backupTask =
                 new BackgroundFileTask(node.dependencies.lanes(), node.loop, "backup", "a backup is being written");
+        deleteTask =
+                new BackgroundFileTask(node.dependencies.lanes(), node.loop, "delete", "kept files are being deleted");
     }
 
     private NodeClosedException closed() {
@@ -69,6 +73,7 @@ public final class NodeOperations {
     void close() {
         verifyTask.close();
         backupTask.close();
+        deleteTask.close();
         node.transfers.failPending(closed());
         node.membership.failPending(closed());
         statusRequests.forEach(request -> request.result.completeExceptionally(closed()));
@@ -187,6 +192,11 @@ public final class NodeOperations {
         return submit(result -> requireGroup().checkpoint(index, result));
     }
 
+    /** The damaged files of the current group. */
+    public CompletableFuture<Repairs> repairs() {
+        return submit(result -> result.complete(requireGroup().store().repairs()));
+    }
+
     /** The current log time, which also advances while nothing is written [T1]. */
     public CompletableFuture<Long> logTime() {
         return submit(result -> result.complete(requireGroup().logTime()));
@@ -302,6 +312,36 @@ public final class NodeOperations {
                                 + " is the leader, and it or this node runs a release that cannot forward commands: run the command there");
             }
             result.complete(node.send(to, new ManagementMessage(body)));
+        });
+    }
+
+    /** Whether this node and a peer run releases that support a feature level, even if the cluster has not enabled it. */
+    public CompletableFuture<Boolean> supports(NodeId peer, int level) {
+        return submit(result -> result.complete(node.upgrades.supports(peer, level)));
+    }
+
+    /** Whether a lack of disk space hinders this node. */
+    public CompletableFuture<Boolean> lacksSpace() {
+        return submit(result -> result.complete(supervisor.lacksSpace()));
+    }
+
+    /**
+     * Deletes files from before a refill in the background, without checking whether they are needed [D2].
+     *
+     * @return a message for the operator
+     */
+    public CompletableFuture<String> deleteKeptCopies(List<String> directories) {
+        return submit(result -> {
+            Storage storage = node.storage();
+            if (storage == null) {
+                throw closed();
+            }
+            deleteTask.start(
+                    step -> {
+                        directories.forEach(directory -> storage.deleteKeptCopy(directory, step));
+                        return "deleted " + String.join(", ", directories);
+                    },
+                    result);
         });
     }
 }

@@ -100,6 +100,9 @@ final class ElementExecution implements ElementAction.Handler {
             return missing(queue, sequence);
         }
         DeliveryRecord record = queue.record(sequence);
+        if (record != null && record.isDamaged()) {
+            return wrongState(queue, sequence, RejectionMessages.damaged());
+        }
         if (record != null && record.status() == Status.BLOCKED) {
             return wrongState(queue, sequence, "waits for " + execution.blocker(queue, record));
         }

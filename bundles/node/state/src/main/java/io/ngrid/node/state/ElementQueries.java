@@ -4,6 +4,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
@@ -21,7 +22,7 @@ final class ElementQueries {
 
     private ElementQueries() {}
 
-    static Answer.Listing list(GridState state, QueueState queue, Query.Listing query) {
+    static Answer list(GridState state, QueueState queue, Query.Listing query) {
         QueueState letters = state.deadLettersOf(queue);
         ElementState wanted = query.state();
         long from = query.sequence();
@@ -29,6 +30,11 @@ final class ElementQueries {
         if (wanted == null) {
             boolean inQueue = queue.contains(from);
             QueueState holder = inQueue ? queue : letters;
+            if (holder.damagedCount() > 0 && holder.damagedFrom(from) == from && holder.contains(from)) {
+                return new Answer.Failed(
+                        Result.Reason.WRONG_STATE,
+                        "element " + from + " of queue " + queue.settings().name() + " " + RejectionMessages.damaged());
+            }
             return new Answer.Listing(
                     queue.created(),
                     holder.contains(from)
@@ -76,7 +82,7 @@ final class ElementQueries {
                         .toList();
         return new Answer.Listing(
                 queue.created(),
-                queue.unexpired(sequences, state.time()).stream()
+                queue.deliverable(sequences, state.time()).stream()
                         .map(sequence -> item(state, queue, sequence, ElementState.READY))
                         .toList(),
                 Answer.Listing.END);
@@ -106,7 +112,7 @@ final class ElementQueries {
                 wanted == ElementState.IN_FLIGHT ? queue.leasesFrom(from) : queue.recordsFrom(from);
         for (int scanned = 0; records.hasNext(); scanned++) {
             RecordedElement next = records.next();
-            boolean matches = filter.test(next.record());
+            boolean matches = !next.record().isDamaged() && filter.test(next.record());
             if (scanned == MAX_SCAN || (matches && items.size() == max)) {
                 return new Answer.Listing(queue.created(), items, next.sequence());
             }

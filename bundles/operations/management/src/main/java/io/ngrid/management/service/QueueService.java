@@ -16,6 +16,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.NotFoundException;
@@ -263,12 +264,34 @@ final class QueueService implements QueueOperations {
     public ChangeResult deleteElement(String queue, long sequence) {
         return audited("element-delete", target(queue, sequence), () -> {
             QueueAdmin<byte[]> admin = open(queue).admin();
-            long held = isHeld(queue, admin, sequence) ? 1 : 0;
+            Optional<DamagedElements> damaged = new QueueDamage(view, queue).one(sequence);
+            long held = damaged.isEmpty() && isHeld(queue, admin, sequence) ? 1 : 0;
             if (!admin.delete(sequence)) {
                 throw missing(queue, sequence);
             }
-            return new ChangeResult.Deleted(held);
+            return damaged.isPresent()
+                    ? new ChangeResult.DeletedDamaged(damaged.get())
+                    : new ChangeResult.Deleted(held);
         });
+    }
+
+    @Override
+    public DamagedElements damagedElements(String queue) {
+        return damage(queue).all();
+    }
+
+    @Override
+    public Optional<DamagedElements> damagedElement(String queue, long sequence) {
+        return damage(queue).one(sequence);
+    }
+
+    @Override
+    public ChangeResult deleteDamagedElements(String queue, long confirmed) {
+        return audited("element-delete-damaged", queue, () -> damage(queue).deleteAll(confirmed));
+    }
+
+    private QueueDamage damage(String queue) {
+        return new QueueDamage(view, catalog.queue(queue).name());
     }
 
     @Override

@@ -29,6 +29,10 @@ final class BodyAssembler {
         return count;
     }
 
+    void clear() {
+        bodies = List.of();
+    }
+
     boolean hasBegun() {
         return !bodies.isEmpty();
     }

@@ -34,6 +34,9 @@ final class FsyncMonitor {
     /** The consecutive writes that a follower has made durable much sooner. */
     private int outpacedWrites;
 
+    /** By how much in total. Equally busy disks overtake each other for a few writes by chance. */
+    private long outpacedNanos;
+
     private @Nullable String problem;
 
     /** A write is slow if it takes a fifth of the election timeout, and hung if it takes twice the timeout. */
@@ -67,16 +70,20 @@ final class FsyncMonitor {
     void flushed(long upTo, long nowNanos) {
         if (timing && upTo >= ticket) {
             timing = false;
-            outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * 2 ? outpacedWrites + 1 : 0;
+            // On equally saturated disks, the leader's batches are larger, and take up to twice as long.
+            long thirds = followerNanos < slowNanos ? 2 : 1;
+            outpacedWrites = followerNanos < (nowNanos - startNanos) / 3 * thirds ? outpacedWrites + 1 : 0;
+            outpacedNanos = outpacedWrites == 0 ? 0 : outpacedNanos + nowNanos - startNanos - followerNanos;
             boolean isSlow = nowNanos - startNanos >= slowNanos;
             slowWrites = isSlow ? slowWrites + 1 : 0;
             slowWritesNanos = isSlow ? slowWritesNanos + nowNanos - startNanos : 0;
         }
     }
 
-    /** Whether a write has been in flight for so long that it may never complete. */
+    /** Whether a write has been in flight for so long that it may never complete. After slow writes it gets more time, because overload
+     * can queue two election timeouts of work [R8]. */
     boolean isHung(long nowNanos) {
-        return timing && nowNanos - startNanos >= 2 * timeoutNanos;
+        return timing && nowNanos - startNanos >= 2 * timeoutNanos + Math.min(slowWritesNanos, 2 * timeoutNanos);
     }
 
     /** True after eight consecutive slow writes, or at least three that together exceed eight times the threshold. */
@@ -86,7 +93,8 @@ final class FsyncMonitor {
 
     /** Whether the followers of this leader take about as long, as under a load that saturates all disks. */
     boolean keepsUpWithFollowers() {
-        return outpacedWrites < MIN_SLOW_WRITES;
+        return outpacedWrites < MIN_SLOW_WRITES
+                || (outpacedWrites < SLOW_WRITES && outpacedNanos < SLOW_WRITES * slowNanos);
     }
 
     /** Logs when the disk becomes slow or hangs, and when it recovers. */

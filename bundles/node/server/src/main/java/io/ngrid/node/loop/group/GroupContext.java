@@ -6,6 +6,7 @@ import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.Group;
@@ -28,5 +29,6 @@ record GroupContext(
         ApplyScheduler applier,
         FsyncMonitor fsyncs,
         ElementReader reader,
+        Repairer repairer,
         MemoryBudget memory,
         LeaderRequests.Out clients) {}

@@ -10,6 +10,7 @@ import io.ngrid.node.loop.lanes.GuardedLanes;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;
@@ -233,6 +234,16 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
 
     @Override
     public void configuring(Configuration configuration) {}
+
+    @Override
+    public boolean supports(NodeId peer, int level) {
+        return true;
+    }
+
+    @Override
+    public IntegrityState integrity() {
+        return new IntegrityState();
+    }
 
     @Override
     public void transferFailed(String reason) {}

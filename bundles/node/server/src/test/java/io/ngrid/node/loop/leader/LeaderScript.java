@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +110,8 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
                 applier.state(),
                 this,
                 this,
-                new ElementReader(bodies, direct, direct, direct));
+                new ElementReader(bodies, direct, direct, direct),
+                (queue, sequences, done) -> repairs.add(done));
     }
 
     /** A leader whose no-op has been applied. */
@@ -333,4 +335,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
         @Override
         public void stop() {}
     }
+
+    /** The callbacks of the repairs that the leader has started. */
+    final List<Consumer<List<Long>>> repairs = new ArrayList<>();
 }
