@@ -270,6 +270,21 @@ class AdministeredFactoryTest extends LinksFixture {
     }
 
     @Test
+    void aRefusedConnectionConsumerCreatesNoSubscription() throws Exception {
+        Connection connection = cluster.ngrid(cluster.uri(1));
+        Session session = connection.createSession();
+        Topic news = session.createTopic(name);
+
+        assertThatThrownBy(() -> connection.createSharedDurableConnectionConsumer(news, name, null, null, 1))
+                .hasMessageContaining("needs a ServerSessionPool");
+        assertThatThrownBy(() -> connection.createDurableConnectionConsumer(news, name, null, () -> null, 1))
+                .isInstanceOf(jakarta.jms.IllegalStateException.class)
+                .hasMessageContaining("clientID");
+
+        assertThatThrownBy(() -> session.unsubscribe(name)).isInstanceOf(InvalidDestinationException.class);
+    }
+
+    @Test
     void aWrongPasswordFailsTheCreationAndAStoppedNodeDoesNot() throws Exception {
         NGridConnectionFactory factory = bean();
         assertWorks(factory);

@@ -65,12 +65,13 @@ public final class ServerSessionConsumer implements ConnectionConsumer, MessageL
             throws JMSException {
         Session session = connection.createSession(false, Session.CLIENT_ACKNOWLEDGE);
         try {
-            ServerSessionConsumer opened = new ServerSessionConsumer(session, source, pool);
-            // This is checked last, so that a closed connection or a missing client ID causes the exception that JMS
-            // specifies.
+            // Opening the consumer can create or replace a durable subscription, so this check comes first.
+            // The call may also lack a client ID, for which JMS specifies this type of exception.
             if (pool == null) {
-                throw new JMSException("A ConnectionConsumer needs a ServerSessionPool, but the argument is null");
+                throw new IllegalStateException(
+                        "A ConnectionConsumer needs a ServerSessionPool, but the argument is null");
             }
+            ServerSessionConsumer opened = new ServerSessionConsumer(session, source, pool);
             opened.consumer.setMessageListener(opened);
             return opened;
         } catch (JMSException | RuntimeException e) {
