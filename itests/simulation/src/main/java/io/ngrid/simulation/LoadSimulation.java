@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class LoadSimulation {
     private static final double MIN_GOODPUT = 0.8;
     private static final int CONTROL_BYTES = 512 << 10;
-    private static final int MIN_BATCH_BYTES = 32 << 10;
+
+    /** The bytes of small calls that a node may have refused together. This bound must not grow with the product's batch size. */
+    private static final int REFUSED_BATCH_BYTES = 32 << 10;
+
     private static final long PAUSE_NANOS = 3 * SECOND;
 
     private final LoadPlan plan;
@@ -80,7 +83,7 @@ final class LoadSimulation {
         refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0) - refused;
         // Another node's growing share can shrink a window below the calls that it has already admitted. Small calls
         // then fail as a batch.
-        long callsPerBatch = Math.max(1, MIN_BATCH_BYTES / plan.elementBytes());
+        long callsPerBatch = Math.max(1, REFUSED_BATCH_BYTES / plan.elementBytes());
         require(
                 refused < callers.size() * callsPerBatch,
                 "[R8]",
@@ -174,7 +177,7 @@ final class LoadSimulation {
     private void limitMachines() {
         cluster.network().limitPorts(plan.portRate());
         // A clock report waits behind the entries in flight, which leaves the follower late by that time [T1].
-        cluster.monitor().time.tolerate(plan.renewalDelayNanos());
+        cluster.monitor().time.tolerateLoss(plan.renewalDelayNanos());
         for (SimulatedNode node : cluster.nodes()) {
             node.machine().setFsyncLatency(plan.fsyncNanos());
             node.machine().diskRate = plan.diskRate();

@@ -33,6 +33,7 @@ final class LogTimeMonitor {
     private final Set<NodeId> wrongClocks = new HashSet<>();
     private LongSupplier trueTime = () -> 0;
     private long tolerance = TOLERANCE;
+    private long toleratedLoss;
     private boolean mayPause;
 
     LogTimeMonitor(InvariantMonitor monitor) {
@@ -46,6 +47,11 @@ final class LogTimeMonitor {
     /** Widens the tolerance by the error that clock drift or delayed messages may cause. */
     void tolerate(long nanos) {
         tolerance += nanos;
+    }
+
+    /** Lets an election lose this much more time. The limit for a gain stays the same. */
+    void tolerateLoss(long nanos) {
+        toleratedLoss += nanos;
     }
 
     /** Downtime may go uncounted in this run: {@code downtime.max} is low, or reports are lost. */
@@ -90,7 +96,9 @@ final class LogTimeMonitor {
                 () -> entry + " gains " + ahead / 1_000_000 + " ms on true time");
         if (start != null && !mayPause && wrongClocks.isEmpty() && haveSavedClocks(election, previousEpoch)) {
             monitor.require(
-                    -ahead <= tolerance, "[T3]", () -> entry + " loses " + -ahead / 1_000_000 + " ms of true time");
+                    -ahead <= tolerance + toleratedLoss,
+                    "[T3]",
+                    () -> entry + " loses " + -ahead / 1_000_000 + " ms of true time");
         }
     }
 
