@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -27,15 +26,17 @@ final class Level12Commands {
                 new ScheduleFixture(node, command[1]).write();
             }
             case "stock-occurrence" -> new ScheduleFixture(node, command[1]).writeOccurrence();
-            case "probe-coordination" -> {
-                List<String> lines = new ArrayList<>(Level11Commands.probe(node));
-                for (String prefix : DeliveryFixture.PREFIXES) {
-                    lines.addAll(new CoordinationFixture(node, prefix).probe());
-                    lines.addAll(new ScheduleFixture(node, prefix).probe());
-                }
-                Files.write(Path.of(command[1]), lines);
-            }
-            default -> throw new IllegalArgumentException(Arrays.toString(command));
+            case "probe-coordination" -> Files.write(Path.of(command[1]), probe(node));
+            default -> Level13Commands.run(node, command);
         }
+    }
+
+    static List<String> probe(NGridNode node) throws InterruptedException {
+        List<String> lines = new ArrayList<>(Level11Commands.probe(node));
+        for (String prefix : DeliveryFixture.PREFIXES) {
+            lines.addAll(new CoordinationFixture(node, prefix).probe());
+            lines.addAll(new ScheduleFixture(node, prefix).probe());
+        }
+        return lines;
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** This build reads the data directory, the backup and the export of release 1.9.0, and serves its messages to a JMS client. */
+@Tag("slow")
 class Level12IT extends ReleasedDataCases {
     Level12IT() {
         super(LEVEL_12);
@@ -39,7 +40,6 @@ class Level12IT extends ReleasedDataCases {
     }
 
     @Test
-    @Tag("slow")
     void exportImports() throws IOException {
         importCompressedExport();
 

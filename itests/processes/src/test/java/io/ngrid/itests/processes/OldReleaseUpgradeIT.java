@@ -25,23 +25,22 @@ class OldReleaseUpgradeIT {
         Kar old = CLUSTER.start(Release.LEVEL_5, Map.of());
 
         upgradeAndRollBack(Release.LEVEL_5, old, built);
-        Kar last = ReleasedKar.assemble(Release.LAST, built, CLUSTER.directory());
+        Release lower = Release.lastWithLowerLevel(); // so that the level rises under load
+        Kar last = ReleasedKar.assemble(lower, built, CLUSTER.directory());
         returnTo(last, built);
-        CLUSTER.raiseFeatureLevel(Release.LAST); // the installer needs locks
+        CLUSTER.raiseFeatureLevel(lower); // the installer needs locks
         upgradeWithNewApi(last, built);
-        CLUSTER.assertLevel(Release.LAST);
+        CLUSTER.assertLevel(lower);
         for (ShopContainer node : nodes) { // each must take over the lock of the one before
             node.run("ngrid:release-install " + last.file());
             CLUSTER.assertRuns(node, built, last);
         }
-        upgradeAndRollBack(Release.LAST, last, built);
+        upgradeAndRollBack(lower, last, built);
         eventually().until(() -> !CLUSTER.leader().run("ngrid:lock-list").contains("ngrid.release-install"));
         for (ShopContainer node : nodes) {
             assertThat(node.bundles().keySet()).as("an upgrade opens no port").noneMatch(url -> url.contains("amqp"));
         }
-        if (Release.LAST.hasLowerLevel()) {
-            CLUSTER.raiseFeatureLevel(Release.CURRENT);
-        }
+        CLUSTER.raiseFeatureLevel(Release.CURRENT);
         CLUSTER.checkScripts();
         uninstall(old, built);
         restart(old, built);

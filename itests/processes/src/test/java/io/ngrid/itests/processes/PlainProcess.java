@@ -193,7 +193,8 @@ final class PlainProcess {
             case LEVEL_9 -> "probe-options";
             case LEVEL_10 -> "probe-messaging";
             case LEVEL_11 -> "probe-gateway";
-            case LEVEL_12, CURRENT -> "probe-coordination";
+            case LEVEL_12 -> "probe-coordination";
+            case LEVEL_13, CURRENT -> "probe-dialects";
         };
         query(command + " " + file);
         return Files.readAllLines(file);

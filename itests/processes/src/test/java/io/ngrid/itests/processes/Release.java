@@ -9,6 +9,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,10 +29,12 @@ enum Release {
     /** Release 1.6.0, commit 5224576e. */
     LEVEL_11("level-11-5224576e", 11),
     /** Release 1.9.0, commit 8f113909e. */
-    LEVEL_12("level-12-8f113909e", 12);
+    LEVEL_12("level-12-8f113909e", 12),
+    /** Release 1.10.0, commit 458b300d5. */
+    LEVEL_13("level-13-458b300d5", 13);
 
     /** The release before this build. Its level may equal that of this build. */
-    static final Release LAST = LEVEL_12;
+    static final Release LAST = LEVEL_13;
 
     private final String fixtures;
     private final int level;
@@ -49,6 +52,14 @@ enum Release {
     /** Whether an upgrade from it to this build raises the feature level. */
     boolean hasLowerLevel() {
         return level < CURRENT.level;
+    }
+
+    /** The newest release from which an upgrade raises the feature level. */
+    static Release lastWithLowerLevel() {
+        return Stream.of(values())
+                .filter(Release::hasLowerLevel)
+                .max(Comparator.comparingInt(Release::level))
+                .orElseThrow();
     }
 
     /** The release that this process runs on. */

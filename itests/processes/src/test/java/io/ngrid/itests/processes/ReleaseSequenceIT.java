@@ -50,6 +50,10 @@ class ReleaseSequenceIT {
         return Stream.of(KarafHost.OLDEST, KarafHost.LATEST.onEquinox());
     }
 
+    static Stream<Release> recentReleases() {
+        return Stream.of(Release.LEVEL_12, Release.LAST);
+    }
+
     @BeforeEach
     void readKar() throws IOException {
         built = Kar.built();
@@ -110,10 +114,11 @@ class ReleaseSequenceIT {
         assertChoicesCanBeReverted();
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("recentReleases")
     @Tag("full")
-    void theLastReleaseInstallsThisOneAndBack() throws Exception {
-        Kar last = ReleasedKar.assemble(Release.LAST, built, karafs.directory());
+    void aRecentReleaseInstallsThisOneAndBack(Release release) throws Exception {
+        Kar last = ReleasedKar.assemble(release, built, karafs.directory());
         start(karafs.stock("node-1"), last);
         assertThat(node.run("ngrid:release-install --force " + built.file()))
                 .contains("OK: the node runs " + built.version());

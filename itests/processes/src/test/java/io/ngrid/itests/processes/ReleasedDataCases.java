@@ -93,10 +93,12 @@ abstract class ReleasedDataCases {
         NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
         start(CURRENT);
 
-        assertAllData(expectedProbe().stream()
-                .filter(line -> !line.matches("(holder|schedule) .*"))
-                .map(line -> line.startsWith("next-token ") ? JUMPED_TOKEN : line)
-                .toList());
+        assertData(
+                withoutOwnedEntries(recorded("content.txt")),
+                withoutOwnedEntries(expectedProbe()).stream()
+                        .filter(line -> !line.matches("(holder|schedule) .*"))
+                        .map(line -> line.startsWith("next-token ") ? JUMPED_TOKEN : line)
+                        .toList());
     }
 
     @Test
@@ -137,16 +139,25 @@ abstract class ReleasedDataCases {
     }
 
     private void assertAllData(List<String> probe) throws IOException {
-        assertThat(content()).isEqualTo(recorded("content.txt"));
+        assertData(recorded("content.txt"), probe);
+    }
+
+    private void assertData(List<String> content, List<String> probe) throws IOException {
+        assertThat(content()).isEqualTo(content);
         assertTimers(state());
         assertThat(probe())
                 .map(line -> line.matches("next-token \\d{13,16}") ? JUMPED_TOKEN : line)
                 .containsExactlyElementsOf(probe);
     }
 
+    /** What remains of the recorded content or probe after a restore or an import, which omit entries that have an owner [Q55]. */
+    List<String> withoutOwnedEntries(List<String> lines) {
+        return lines;
+    }
+
     /** Checks what both online routes preserve, and returns the content. */
     final List<String> assertElementsAndEntries() throws IOException {
-        List<String> expected = withoutInternalMaps(recorded("content.txt"));
+        List<String> expected = withoutInternalMaps(withoutOwnedEntries(recorded("content.txt")));
         List<String> content = content();
         GridState state = state();
         assertThat(ClusterDump.maps(content)).isEqualTo(ClusterDump.maps(expected));

@@ -32,8 +32,8 @@ class RollingUpgradeIT {
 
     /** This upgrade raises the level, even while the last release has that of this build. */
     @Test
-    void noCallFailsDuringUpgradeFromLevel11() throws IOException {
-        upgradeAndRollBack(Release.LEVEL_11);
+    void noCallFailsDuringUpgradeFromLevel12() throws IOException {
+        upgradeAndRollBack(Release.LEVEL_12);
     }
 
     @Tag("full")
@@ -44,7 +44,7 @@ class RollingUpgradeIT {
     }
 
     static Set<Release> earlierReleases() {
-        return EnumSet.complementOf(EnumSet.of(Release.CURRENT, Release.LAST, Release.LEVEL_11));
+        return EnumSet.complementOf(EnumSet.of(Release.CURRENT, Release.LAST, Release.LEVEL_12));
     }
 
     private void upgradeAndRollBack(Release old) throws IOException {
@@ -110,6 +110,9 @@ class RollingUpgradeIT {
         }
         if (old.level() >= Release.LEVEL_12.level()) {
             cluster.node(number).query("stock-coordination " + prefix);
+        }
+        if (old.level() >= Release.LEVEL_13.level()) {
+            cluster.node(number).query("stock-dialects " + prefix);
         }
     }
 

@@ -61,6 +61,47 @@ class WriteFixtures {
         writeWithTransfer(Release.LEVEL_12);
     }
 
+    @Test
+    void level13() throws IOException {
+        writeWithTransfer(Release.LEVEL_13);
+    }
+
+    @Test
+    void level13Damaged() throws IOException {
+        writeDamaged(Release.LEVEL_13);
+    }
+
+    /** A single node has no peer that could repair its elements. */
+    private void writeDamaged(Release release) throws IOException {
+        Path data = one.directory().resolve("node-1");
+        started(one, release).query("stock-damage released");
+        one.node(1).stop();
+        PlainProcess node = started(one, release);
+        node.query("stock-damage offer");
+        one.checkpoint(1);
+        for (String queue : DamageFixture.QUEUES) {
+            DamageFixture.flip(data, queue, 1);
+        }
+        DamageFixture.flip(data, "polled", 5);
+        node.query("stock-damage consume");
+        one.checkpoint(1); // completes the repairs, which create and delete files
+        DamageFixture.flip(data, "repaired", 1);
+        node.query("stock-damage repaired");
+        node.query("stock-damage renewed");
+        one.checkpoint(1);
+        node.query("stock-damage tail");
+        node.kill();
+
+        Path target = Files.createDirectories(release.sources().resolve("damaged"));
+        PackedDirectory.pack(data, target.resolve("node-1.zip"));
+        Path copy = one.directory().resolve("copy");
+        PackedDirectory.unpack(target.resolve("node-1.zip"), copy);
+        node = started(one, release);
+        node.query("replay " + copy + " " + target.resolve("hashes.txt"));
+        PackedDirectory.pack(one.checkpoint(1), target.resolve("backup.zip"));
+        node.query("probe-damage " + target.resolve("probe.txt"));
+    }
+
     /** A second node takes part until it has transferred the leadership, so that the log also has a planned transfer. */
     private void writeWithTransfer(Release release) throws IOException {
         boolean messaging = release.level() >= Release.LEVEL_10.level();
@@ -68,7 +109,9 @@ class WriteFixtures {
         two.awaitLevel(release.level());
         PlainProcess second = two.awaitLeader(2);
         PlainProcess node = two.node(1);
-        if (release.level() >= Release.LEVEL_12.level()) {
+        if (release.level() >= Release.LEVEL_13.level()) {
+            node.query("stock-dropped " + DeliveryFixture.CHECKPOINT);
+        } else if (release.level() >= Release.LEVEL_12.level()) {
             node.query("stock-occurrence " + DeliveryFixture.CHECKPOINT);
         }
         stock(node, release, DeliveryFixture.CHECKPOINT);
@@ -111,6 +154,9 @@ class WriteFixtures {
     private static void stock(PlainProcess node, Release release, String prefix) {
         node.query("stock " + prefix);
         node.query("stock-options " + prefix);
+        if (release.level() >= Release.LEVEL_13.level()) {
+            node.query("stock-dialects " + prefix);
+        }
         if (release.level() >= Release.LEVEL_12.level()) {
             node.query("stock-coordination " + prefix);
         }
