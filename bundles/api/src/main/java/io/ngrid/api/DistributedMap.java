@@ -219,10 +219,11 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
 
     /**
      * Adds a listener that resumes after the given index. If the index is 0, the listener first receives all entries.
-     * If the index is ahead of the cluster, it first receives {@link MapListener#onClear} and then all entries.
+     * If the index is ahead of the cluster, or from before an offline restore or a forced recovery, it first receives
+     * {@link MapListener#onClear} and then all entries.
      *
-     * <p>Prefer {@link #addListener(MapListener, MapPosition)}, which detects a restore even after the restored cluster
-     * has passed the index.
+     * <p>Prefer {@link #addListener(MapListener, MapPosition)}, which also detects an unrelated cluster that has passed
+     * the index, such as a new one into which a backup was loaded online.
      *
      * @param listener the listener
      * @param afterIndex an earlier result of {@link MapSubscription#index}

@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The position from which a map listener resumes. An index alone is ambiguous after a restore or a forced recovery,
- * because the new cluster reuses the indexes of the old one. Persist a position with {@link #toString} and read it back
- * with {@link #parse}.
+ * The position from which a map listener resumes. An index alone is ambiguous if the data moves to another cluster by
+ * an online restore or an import, because that cluster issues the same indexes. Persist a position with
+ * {@link #toString} and read it back with {@link #parse}.
  *
  * @param clusterId the ID of the cluster that issued the index
  * @param index the index up to which the listener has processed all changes

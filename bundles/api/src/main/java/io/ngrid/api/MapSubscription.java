@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface MapSubscription extends AutoCloseable {
     /**
      * Returns the index up to which the listener has processed all changes. To resume later, persist {@link #position}
-     * instead, which also detects a restore.
+     * instead, which also identifies the cluster.
      *
      * @return the index
      */

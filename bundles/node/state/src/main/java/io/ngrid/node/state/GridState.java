@@ -226,6 +226,15 @@ public record GridState(
                 hash);
     }
 
+    /**
+     * Whether an index was issued before the restore or forced recovery that founded this cluster [L3]. The floor [M11] is not stored, so this
+     * compares the index with stored numbers that cannot be below the floor. It never misses an old index. It mistakes a later one only if that
+     * index precedes all remembered deletions of queues, and both an evicted tail and the fencing counter have passed it.
+     */
+    public boolean predatesCluster(long index) {
+        return index < appliedIndex && index < locks.lastToken() && tombstones.mayBeBelowFloor(index);
+    }
+
     /** An upper bound on the sequences and map versions issued so far. */
     public long highestNumber() {
         long highest = Math.max(appliedIndex, tombstones.highestTail());

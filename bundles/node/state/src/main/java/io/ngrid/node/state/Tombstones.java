@@ -63,6 +63,14 @@ public record Tombstones(
         return new Tombstones(queues, maps, changedIndex, TreeMap.empty(), sequence, barred);
     }
 
+    /**
+     * False if an index is known to be at least the floor of {@link #continuedAt}. {@link #evictedTail} is that floor, or 1 without one, until an
+     * eviction raises it. The deletions that have a tail still bound the floor then, because they all followed it.
+     */
+    boolean mayBeBelowFloor(long index) {
+        return index < evictedTail && tails.forAll(tail -> index < queues.getOrElse(tail._1, Long.MAX_VALUE));
+    }
+
     Tombstones barring(String queue) {
         return new Tombstones(queues, maps, changedIndex, tails, evictedTail, barred.add(queue));
     }

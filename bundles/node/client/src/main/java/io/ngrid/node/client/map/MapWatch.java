@@ -222,7 +222,7 @@ public final class MapWatch {
     }
 
     /**
-     * Subscribes to the changes after an index of this cluster, which this node may not have applied yet.
+     * Subscribes to the changes after an index, which this node may not have applied yet. An index from before a restore causes a reset.
      *
      * @param sink receives the changes during {@link Subscription#deliverPending}
      */
@@ -330,9 +330,14 @@ public final class MapWatch {
 
         private void checkCluster() {
             UUID current = clusterOf(latest);
+            boolean foreign;
             if (cluster.equals(UNKNOWN_CLUSTER)) {
                 cluster = current;
-            } else if (!current.equals(UNKNOWN_CLUSTER) && !current.equals(cluster)) {
+                foreign = index > 0 && latest.predatesCluster(index); // without an ID, only the index can tell
+            } else {
+                foreign = !current.equals(UNKNOWN_CLUSTER) && !current.equals(cluster);
+            }
+            if (foreign) {
                 reset = true;
                 fallBehind();
             }
