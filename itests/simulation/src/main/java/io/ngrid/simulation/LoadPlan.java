@@ -80,8 +80,21 @@ record LoadPlan(
 
     /** The time in which the leader stores and sends all copies of some bytes. A disk writes them to the log and to a checkpoint. */
     long transferNanos(long bytes) {
+        return portNanos(bytes) + 2 * diskNanos(bytes);
+    }
+
+    private long portNanos(long bytes) {
         long copies = calls == Calls.OFFERS ? nodes - 1 : 1;
-        return bytes * SimulatedCluster.SECOND * copies / portRate + 2 * bytes * SimulatedCluster.SECOND / diskRate;
+        return bytes * SimulatedCluster.SECOND * copies / portRate;
+    }
+
+    private long diskNanos(long bytes) {
+        return bytes * SimulatedCluster.SECOND / diskRate;
+    }
+
+    /** The calls whose elements the leader's port or log can carry during a measurement. */
+    long capacity() {
+        return periodNanos() / Math.max(portNanos(elementBytes), diskNanos(elementBytes));
     }
 
     /** The longest delay of a renewal that has reached the leader [R8]. The manual adds the time for one element on its way there. */
@@ -93,8 +106,8 @@ record LoadPlan(
         return 2 * renewalDelayNanos();
     }
 
-    /** The duration of a measurement, in which each caller completes several calls. */
+    /** The duration of a measurement, which is so long that one call more or less for each caller hardly changes the rate. */
     long periodNanos() {
-        return Math.max(5 * SimulatedCluster.SECOND, (3 + 2 * callers()) * transferNanos(elementBytes));
+        return Math.max(5 * SimulatedCluster.SECOND, (15 + 5 * callers()) * transferNanos(elementBytes));
     }
 }

@@ -26,6 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadSimulation {
     private static final double MIN_GOODPUT = 0.8;
+
+    /** The share of the port or disk that an overload must use. Without it, a slow product would pass, because it slows the control too. */
+    private static final double MIN_UTILIZATION = 0.7;
+
+    /** The same for the control. With one element at a time, a follower leaves the leader's port idle for a third of the time. */
+    private static final double MIN_CONTROL_UTILIZATION = 0.5;
+
     private static final int CONTROL_BYTES = 512 << 10;
 
     /** The bytes of small calls that a node may have refused together. This bound must not grow with the product's batch size. */
@@ -74,18 +81,21 @@ final class LoadSimulation {
         callers.forEach(caller -> caller.limitTo(Math.max(1, CONTROL_BYTES / plan.callers() / plan.elementBytes())));
         cluster.time().runFor(plan.renewalDelayNanos());
         long control = measure("control");
-        require(control > 0, "[R8]", "callers that limit themselves complete nothing");
+        requireUtilization("in the control", control, MIN_CONTROL_UTILIZATION);
 
         callers.forEach(caller -> caller.offer(plan.factor() * control * SECOND / plan.periodNanos() / callers.size()));
         cluster.time().runFor(2 * plan.operationTimeoutNanos());
         long refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0);
-        checkSteadyLoad("before the fault", control, epoch, shortLeases);
+        long completed = checkSteadyLoad("before the fault", control, epoch, shortLeases);
+        if (plan.factor() * control >= plan.capacity()) {
+            requireUtilization("before the fault", completed, MIN_UTILIZATION);
+        }
         refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0) - refused;
         // Another node's growing share can shrink a window below the calls that it has already admitted. Small calls
         // then fail as a batch.
         long callsPerBatch = Math.max(1, REFUSED_BATCH_BYTES / plan.elementBytes());
         require(
-                refused < callers.size() * callsPerBatch,
+                refused <= (callers.size() - 1) * callsPerBatch,
                 "[R8]",
                 refused + " calls fail although their callers can be blocked");
 
@@ -122,13 +132,14 @@ final class LoadSimulation {
         cluster.time().runFor(Math.max(0, settled - end));
         if (plan.disturbance() == LoadPlan.Disturbance.ONE_LINK_BREAKS) {
             // Writes share the leader's port with the backlog of the voter that was stranded [R7].
-            var unused = cluster.time()
+            boolean caughtUp = cluster.time()
                     .tryRunUntil(
                             () -> Objects.requireNonNull(cluster.node(1).status())
                                             .log()
                                             .lagEntries()
                                     == 0,
                             recoveryNanos());
+            require(caughtUp || plan.factor() >= 1, "[R7]", "the stranded voter stays behind below the capacity");
         }
     }
 
@@ -184,7 +195,15 @@ final class LoadSimulation {
         }
     }
 
-    private void checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
+    private void requireUtilization(String phase, long completed, double share) {
+        require(
+                completed >= share * plan.capacity(),
+                "[R8]",
+                completed + " calls complete " + phase + ", and the port or disk allows " + plan.capacity());
+    }
+
+    /** Returns the number of completed calls. */
+    private long checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
         long unknown = sum(caller -> caller.unknown);
         boolean led = leader.isLeader();
         long completed = measure(phase);
@@ -192,8 +211,7 @@ final class LoadSimulation {
         // On a saturated port, the highest ID can take long to catch up for its handback after the fault [E6].
         long handbacks = !led && leader.isLeader() ? 1 : 0;
         require(epoch() == epoch + handbacks, "[E8]", "the load has caused " + (epoch() - epoch) + " epochs " + phase);
-        // Each caller's last call may complete just after the measurement.
-        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control - callers.size();
+        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control;
         require(
                 completed >= expected,
                 "[R8]",
@@ -202,6 +220,7 @@ final class LoadSimulation {
         for (LoadLock lock : locks) {
             require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
         }
+        return completed;
     }
 
     private long measure(String phase) {

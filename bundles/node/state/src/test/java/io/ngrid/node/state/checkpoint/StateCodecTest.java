@@ -67,16 +67,38 @@ public class StateCodecTest {
         assertThat(decoded).isEqualTo(state).hasSameHashCodeAs(state);
     }
 
+    /** The order of a hash map depends on the order of its insertions only for keys with equal hash codes. */
     @Property
     void equalStatesHaveEqualBytes(@ForAll long seed) throws IOException {
-        GridState state = random(seed);
-        List<UUID> ids = new ArrayList<>(state.sessions().keySet().toJavaList());
-        Collections.shuffle(ids, new Random(seed));
-        Map<UUID, SessionState> shuffled = HashMap.empty();
-        for (UUID id : ids) {
-            shuffled = shuffled.put(id, state.sessions().get(id).get());
+        Samples samples = new Samples(seed);
+        List<UUID> ids = new ArrayList<>();
+        Map<UUID, SessionState> sessions = HashMap.empty();
+        Map<UUID, EndedSession> ended = HashMap.empty();
+        for (long bits = 1; bits <= 8; bits++) {
+            UUID id = new UUID(bits, bits);
+            ids.add(id);
+            sessions = sessions.put(id, session(samples));
+            ended = ended.put(id, new EndedSession(new StorageId(samples.uuid()), samples.number()));
         }
-        GridState same = new GridState(
+        assertThat(ids).extracting(UUID::hashCode).containsOnly(0);
+        Collections.shuffle(ids, new Random(seed));
+        GridState state = random(seed);
+
+        assertThat(write(withSessions(state, insertedInOrder(ids, sessions), insertedInOrder(ids, ended))))
+                .isEqualTo(write(withSessions(state, sessions, ended)));
+    }
+
+    private static <V> Map<UUID, V> insertedInOrder(List<UUID> ids, Map<UUID, V> values) {
+        Map<UUID, V> map = HashMap.empty();
+        for (UUID id : ids) {
+            map = map.put(id, values.get(id).get());
+        }
+        return map;
+    }
+
+    private static GridState withSessions(
+            GridState state, Map<UUID, SessionState> sessions, Map<UUID, EndedSession> ended) {
+        return new GridState(
                 state.appliedIndex(),
                 state.appliedEpoch(),
                 state.time(),
@@ -84,15 +106,14 @@ public class StateCodecTest {
                 state.formation(),
                 state.queues(),
                 state.maps(),
-                shuffled,
-                state.ended(),
+                sessions,
+                ended,
                 state.tombstones(),
                 state.used(),
                 state.expiry(),
                 state.producers(),
                 Locks.NONE,
                 state.hash());
-        assertThat(write(same)).isEqualTo(write(state));
     }
 
     @Property(tries = 100)
