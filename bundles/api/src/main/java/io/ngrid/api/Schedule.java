@@ -44,7 +44,8 @@ public record Schedule(String name, String cron, ZoneId zone, Missed missed, Dia
     }
 
     /**
-     * Validates the name. The node validates the expression.
+     * Validates the name. The node validates the expression. A null dialect becomes {@link Dialect#UNIX}, because the
+     * values that release 1.9.0 has stored lack that component.
      *
      * @throws ConfigurationException if the name is invalid
      */
@@ -53,7 +54,7 @@ public record Schedule(String name, String cron, ZoneId zone, Missed missed, Dia
         Objects.requireNonNull(cron, "cron");
         Objects.requireNonNull(zone, "zone");
         Objects.requireNonNull(missed, "missed");
-        Objects.requireNonNull(dialect, "dialect");
+        dialect = Objects.requireNonNullElse(dialect, Dialect.UNIX);
     }
 
     /**

@@ -7,7 +7,10 @@ import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ final class Level1FieldSerializer extends Serializer<Object> {
     private final StoredField[] fields;
     private final Layout fullLayout;
     private final @Nullable SerializationHooks hooks;
+    private final @Nullable AddedComponents added;
 
     /** The layout already declared for this class within the value being written or read. */
     private @Nullable Layout declaredLayout;
@@ -40,23 +44,37 @@ final class Level1FieldSerializer extends Serializer<Object> {
      * The fields present in the encoded bytes.
      *
      * @param targets for each stored field, the index of the matching field of this class, or -1
+     * @param plain the positions of the stored fields that have the form {@link AddedComponents.Form#PLAIN}
      * @param sparse whether absent fields are null or 0
      * @param bytes the encoded layout
      */
-    private record Layout(int[] targets, boolean sparse, byte[] bytes) {}
+    private record Layout(int[] targets, BitSet plain, boolean sparse, byte[] bytes) {}
 
     Level1FieldSerializer(Class<?> type) {
         fields = StoredField.of(type).toArray(StoredField[]::new);
         instantiator = Instantiator.of(type, List.of(fields));
         hooks = SerializationHooks.of(type);
-        int[] all = new int[fields.length];
-        Output names = new Output(64, -1);
-        names.writeVarInt(2 * all.length + 1, true);
-        for (int i = 0; i < all.length; i++) {
-            all[i] = i;
-            names.writeString(fields[i].name());
+        added = AddedComponents.of(type);
+        fullLayout = layout(field -> AddedComponents.Form.ORDINARY, false);
+    }
+
+    private Layout layout(Function<StoredField, AddedComponents.Form> forms, boolean sparse) {
+        int[] targets = new int[fields.length];
+        BitSet plain = new BitSet();
+        int count = 0;
+        for (int i = 0; i < fields.length; i++) {
+            AddedComponents.Form form = forms.apply(fields[i]);
+            if (form != AddedComponents.Form.OMITTED) {
+                plain.set(count, form == AddedComponents.Form.PLAIN);
+                targets[count++] = i;
+            }
         }
-        fullLayout = new Layout(all, false, names.toBytes());
+        Output names = new Output(64, -1);
+        names.writeVarInt(2 * count + (sparse ? 2 : 1), true);
+        for (int i = 0; i < count; i++) {
+            names.writeString(fields[targets[i]].name() + (plain.get(i) ? AddedComponents.PLAIN_SUFFIX : ""));
+        }
+        return new Layout(Arrays.copyOf(targets, count), plain, sparse, names.toBytes());
     }
 
     void forgetLayout() {
@@ -70,19 +88,42 @@ final class Level1FieldSerializer extends Serializer<Object> {
             level1.wroteWithHooks(object); // before any rejection: the level 0 format may accept the object
         }
         instantiator.write(level1, output, object);
-        if (level1.forKeys()) {
+        if (added != null) {
+            writeWithAdded(level1, output, object, added);
+        } else if (level1.forKeys()) {
             writeSparse(level1, output, object);
+        } else {
+            writeLayout(level1, output, fullLayout);
+            for (StoredField field : fields) {
+                writeField(level1, output, field, field.get(object));
+            }
+        }
+    }
+
+    /** Like a reader, it remembers only the first layout that is not sparse. */
+    private void writeLayout(Level1Kryo kryo, Output output, Layout layout) {
+        if (declaredLayout != null && Arrays.equals(declaredLayout.bytes(), layout.bytes())) {
+            output.writeByte(REUSE_LAYOUT);
             return;
         }
-        if (declaredLayout == null) {
-            declaredLayout = fullLayout;
-            level1.layoutDeclared(this);
-            output.writeBytes(fullLayout.bytes());
-        } else {
-            output.writeByte(REUSE_LAYOUT);
+        output.writeBytes(layout.bytes());
+        if (declaredLayout == null && !layout.sparse()) {
+            declaredLayout = layout;
+            kryo.layoutDeclared(this);
         }
-        for (StoredField field : fields) {
-            writeField(level1, output, field, field.get(object));
+    }
+
+    private void writeWithAdded(Level1Kryo kryo, Output output, Object object, AddedComponents components) {
+        Layout layout = layout(
+                field -> kryo.forKeys() && field.isZero(field.get(object))
+                        ? AddedComponents.Form.OMITTED
+                        : components.form(kryo, object, field),
+                kryo.forKeys());
+        writeLayout(kryo, output, layout);
+        for (int i = 0; i < layout.targets().length; i++) {
+            StoredField field = fields[layout.targets()[i]];
+            Object value = field.get(object);
+            writeField(kryo, output, field, layout.plain().get(i) ? AddedComponents.toPlain(value) : value);
         }
     }
 
@@ -203,7 +244,8 @@ final class Level1FieldSerializer extends Serializer<Object> {
                 instantiator.set(partial, i, fields[i].zero());
             }
         }
-        for (int target : layout.targets()) {
+        for (int i = 0; i < layout.targets().length; i++) {
+            int target = layout.targets()[i];
             int length = bytes.readCount();
             int end = bytes.position() + length;
             if (target < 0) {
@@ -214,6 +256,9 @@ final class Level1FieldSerializer extends Serializer<Object> {
             if (bytes.position() != end) {
                 throw new KryoException(
                         "the value of field " + fields[target].name() + " does not match its stored length");
+            }
+            if (layout.plain().get(i)) {
+                value = AddedComponents.fromPlain(fields[target].field().getGenericType(), value);
             }
             instantiator.set(partial, target, value);
         }
@@ -244,11 +289,17 @@ final class Level1FieldSerializer extends Serializer<Object> {
 
     private Layout readNames(BoundedInput input, int code) {
         List<String> names = new ArrayList<>();
+        BitSet plain = new BitSet(0);
         for (int remaining = code >>> 1; remaining > 0; remaining--) {
-            names.add(String.valueOf(input.readString()));
+            String name = String.valueOf(input.readString());
+            if (added != null && name.endsWith(AddedComponents.PLAIN_SUFFIX)) {
+                plain.set(names.size());
+                name = name.substring(0, name.length() - AddedComponents.PLAIN_SUFFIX.length());
+            }
+            names.add(name);
         }
         return new Layout(
-                names.stream().mapToInt(name -> indexOf(name, names)).toArray(), (code & 1) != 0, new byte[0]);
+                names.stream().mapToInt(name -> indexOf(name, names)).toArray(), plain, (code & 1) != 0, new byte[0]);
     }
 
     private int indexOf(String name, List<String> stored) {

@@ -107,6 +107,10 @@ final class Level1Kryo extends Kryo {
         }
     }
 
+    boolean isListed(Class<?> type) {
+        return ((Level1ClassResolver) getClassResolver()).exactRegistration(type) != null;
+    }
+
     boolean forKeys() {
         return keys;
     }

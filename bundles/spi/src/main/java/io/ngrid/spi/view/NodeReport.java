@@ -3,6 +3,7 @@ package io.ngrid.spi.view;
 import io.ngrid.api.NodeState;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The measurements that a node shares with its peers.
@@ -52,6 +53,14 @@ public record NodeReport(
 
     /** Keeps a report far below the frame limit. A report with this many consumers may omit others. */
     public static final int MAX_CONSUMERS = 10_000;
+
+    /** Supplies the defaults of the components that the stored values of release 1.9.0 lack. */
+    public NodeReport {
+        impairments = Objects.requireNonNullElse(impairments, Impairments.NONE);
+        integrity = Objects.requireNonNullElse(integrity, Integrity.NONE);
+        keptFiles = Objects.requireNonNullElse(keptFiles, List.of());
+        backups = Objects.requireNonNullElse(backups, BackupStatus.OFF);
+    }
 
     /** Creates a report without damage and scheduled backups. */
     public NodeReport(

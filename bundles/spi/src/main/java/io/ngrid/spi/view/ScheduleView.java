@@ -1,6 +1,7 @@
 package io.ngrid.spi.view;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A schedule as the cluster has stored it. Times are in epoch milliseconds, and 0 if there is none.
@@ -33,6 +34,11 @@ public record ScheduleView(
         boolean dropped,
         boolean blocked,
         List<String> nodes) {
+    /** Supplies the defaults of the components that the stored values of release 1.9.0 lack. */
+    public ScheduleView {
+        dialect = Objects.requireNonNullElse(dialect, "unix");
+    }
+
     /** The constructor of release 1.9.0, for a Unix expression without dropped occurrences. */
     public ScheduleView(
             String name,

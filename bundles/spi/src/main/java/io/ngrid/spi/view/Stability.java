@@ -1,6 +1,7 @@
 package io.ngrid.spi.view;
 
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The disruptions that a node has observed since it started.
@@ -14,6 +15,11 @@ public record Stability(
         long unplannedElections, Map<String, Long> stalledMillis, boolean replaying, Impairments impairments) {
     /** No disruptions. */
     public static final Stability UNDISTURBED = new Stability(0, Map.of(), false);
+
+    /** Supplies the defaults of the components that the stored values of release 1.9.0 lack. */
+    public Stability {
+        impairments = Objects.requireNonNullElse(impairments, Impairments.NONE);
+    }
 
     /** Creates a value without impairments. */
     public Stability(long unplannedElections, Map<String, Long> stalledMillis, boolean replaying) {
