@@ -14,6 +14,8 @@ import jakarta.jms.TopicConnectionFactory;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import javax.naming.Reference;
 import javax.naming.Referenceable;
@@ -51,6 +53,12 @@ public final class NGridConnectionFactory
 
     /** The default user's password. */
     private volatile @Nullable String password;
+
+    /**
+     * Whether {@code setClientID} may replace the option {@code jms.clientID}, because a JNDI property has supplied it. The ID stays in
+     * the addresses, where release 1.10.0 finds it in a stored factory.
+     */
+    private volatile boolean clientIdIsDefault;
 
     private transient volatile @Nullable Servers servers;
 
@@ -106,7 +114,12 @@ public final class NGridConnectionFactory
         if (servers == null || !Objects.equals(this.addresses, addresses)) {
             this.servers = new Servers(Addresses.parse(addresses));
         }
+        clientIdIsDefault = clientIdIsDefault && addresses.equals(this.addresses);
         this.addresses = addresses;
+    }
+
+    void makeClientIdDefault() {
+        clientIdIsDefault = true;
     }
 
     /**
@@ -152,7 +165,7 @@ public final class NGridConnectionFactory
 
     @Override
     public Reference getReference() {
-        return NGridObjectFactory.reference(addresses, user, password);
+        return NGridObjectFactory.reference(addresses, user, password, clientIdIsDefault);
     }
 
     private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
@@ -229,8 +242,7 @@ public final class NGridConnectionFactory
             throw new JMSRuntimeException(NO_ADDRESSES);
         }
         NGridProvider provider = current.newProvider();
-        return ClosingProxy.of(
-                new SingleUseFactory(provider, current.addresses.jms()).createContext(user, password, mode), provider);
+        return ClosingProxy.of(singleUse(current, provider).createContext(user, password, mode), provider);
     }
 
     private <T extends Connection> T open(Class<T> type, Opener opener) throws JMSException {
@@ -239,8 +251,16 @@ public final class NGridConnectionFactory
             throw new JMSException(NO_ADDRESSES);
         }
         NGridProvider provider = current.newProvider();
-        Connection real = opener.open(new SingleUseFactory(provider, current.addresses.jms()));
+        Connection real = opener.open(singleUse(current, provider));
         return type.cast(ClosingProxy.of((JmsConnection) real, provider));
+    }
+
+    private SingleUseFactory singleUse(Servers current, NGridProvider provider) {
+        Map<String, String> options = new HashMap<>(current.addresses.jms());
+        if (clientIdIsDefault) {
+            provider.useClientIdByDefault(options.remove("clientID"));
+        }
+        return new SingleUseFactory(provider, options);
     }
 
     @Override

@@ -146,7 +146,8 @@ public final class NGridInitialContextFactory implements InitialContextFactory {
 
     private static NGridConnectionFactory factory(Map<?, ?> environment, String key, String options)
             throws NamingException {
-        String addresses = value(environment, key).strip();
+        String own = value(environment, key).strip();
+        String addresses = own;
         if (!options.isEmpty()) {
             // The options in the addresses come last, and so win.
             String[] parts = addresses.split("\\?", 2);
@@ -154,6 +155,10 @@ public final class NGridInitialContextFactory implements InitialContextFactory {
         }
         try {
             NGridConnectionFactory factory = new NGridConnectionFactory(addresses);
+            if (factory.option("clientID") != null
+                    && !Addresses.parse(own).jms().containsKey("clientID")) {
+                factory.makeClientIdDefault();
+            }
             if (factory.option("username") == null) {
                 factory.setUser(optional(environment, Context.SECURITY_PRINCIPAL));
             }

@@ -30,11 +30,13 @@ public final class NGridObjectFactory implements ObjectFactory {
     private static final String ADDRESSES = "addresses";
     private static final String USER = "user";
     private static final String PASSWORD = "password";
+    private static final String CLIENT_ID_IS_DEFAULT = "clientIdIsDefault";
 
     /** JNDI calls this constructor. */
     public NGridObjectFactory() {}
 
-    static Reference reference(@Nullable String addresses, @Nullable String user, @Nullable String password) {
+    static Reference reference(
+            @Nullable String addresses, @Nullable String user, @Nullable String password, boolean clientIdIsDefault) {
         Reference reference =
                 new Reference(NGridConnectionFactory.class.getName(), NGridObjectFactory.class.getName(), null);
         if (addresses != null) {
@@ -45,6 +47,9 @@ public final class NGridObjectFactory implements ObjectFactory {
         }
         if (password != null) {
             reference.add(new StringRefAddr(PASSWORD, password));
+        }
+        if (clientIdIsDefault) {
+            reference.add(new StringRefAddr(CLIENT_ID_IS_DEFAULT, "true"));
         }
         return reference;
     }
@@ -76,8 +81,12 @@ public final class NGridObjectFactory implements ObjectFactory {
         }
         refuseForeignAttributes(reference, name);
         try {
-            return new NGridConnectionFactory(
+            NGridConnectionFactory factory = new NGridConnectionFactory(
                     required(reference, ADDRESSES, name), attribute(reference, USER), attribute(reference, PASSWORD));
+            if (Boolean.parseBoolean(attribute(reference, CLIENT_ID_IS_DEFAULT))) {
+                factory.makeClientIdDefault();
+            }
+            return factory;
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("The resource " + name + " is invalid. " + e.getMessage());
         }

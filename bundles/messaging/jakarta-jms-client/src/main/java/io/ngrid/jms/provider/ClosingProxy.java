@@ -131,6 +131,11 @@ public final class ClosingProxy implements InvocationHandler {
             case "equals" -> {
                 return proxy == arguments[0];
             }
+            case "getClientID" -> {
+                // This does not open the connection, because a pool asks for the ID before it sets another one.
+                Object id = forward(method, arguments);
+                return id != null ? id : provider.defaultClientId();
+            }
             case "close" -> close();
             case "stop" -> provider.closes().stop(this::stop);
             case "commit", "rollback" -> endTransaction(method, arguments);

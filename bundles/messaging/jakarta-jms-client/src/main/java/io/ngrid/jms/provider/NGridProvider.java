@@ -58,6 +58,7 @@ public class NGridProvider extends FailoverProvider {
 
     private volatile Buffers buffers = new Buffers(closes);
     private volatile long closeTimeout;
+    private volatile @Nullable String defaultClientId;
 
     /**
      * @param serverOptions the valid options {@code amqp.*} and {@code transport.*} of all servers
@@ -76,6 +77,16 @@ public class NGridProvider extends FailoverProvider {
     /** Returns the object through which to close this provider's connection and sessions. */
     public Closes closes() {
         return closes;
+    }
+
+    /** Sets the client ID with which the connection opens, unless the application has called {@code setClientID} by then. */
+    public void useClientIdByDefault(@Nullable String id) {
+        defaultClientId = id;
+    }
+
+    @Nullable
+    String defaultClientId() {
+        return defaultClientId;
     }
 
     /** Whether a session has ever sent a message with a completion listener. */
@@ -137,7 +148,11 @@ public class NGridProvider extends FailoverProvider {
 
     @Override
     public void create(JmsResource resource, AsyncResult request) throws ProviderException {
-        if (resource instanceof JmsConnectionInfo) {
+        if (resource instanceof JmsConnectionInfo connection) {
+            // Qpid JMS opens a connection at its first use, and reconnects with the same object.
+            if (defaultClientId != null && !connection.isExplicitClientID()) {
+                connection.setClientId(defaultClientId, true);
+            }
             Failures.complete(request, open(resource));
             return;
         }
