@@ -102,11 +102,12 @@
     <!-- .mvn/prepare sets this option if the kernel supports it. -->
     <ngrid.test.hugePages/>
     <ngrid.test.seed>1</ngrid.test.seed>
-    <!-- The percentage of its tries that a property test runs. The profile ci runs more, and the profile full all. -->
+    <!-- The percentage of its tries that a property test runs. The gate runs more, and the suite proof all. -->
     <ngrid.test.tries>10</ngrid.test.tries>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
-    <!-- The profile ci adds the tests with the tag "slow", and the profile full also those with the tag "full". -->
-    <ngrid.test.excludedTags>slow,full</ngrid.test.excludedTags>
+    <!-- A test with one of these tags runs only in that suite. The gate adds the other tests with the tag "slow" to the default build. -->
+    <ngrid.test.suites>upgrade,hosts,faults,jms,manual,proof</ngrid.test.suites>
+    <ngrid.test.excludedTags>slow,${ngrid.test.suites}</ngrid.test.excludedTags>
     <!-- Surefire and Failsafe read these. A test's output goes to CLASS-output.txt, next to its report. -->
     <forkCount>${ngrid.test.forks}</forkCount>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -686,7 +687,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the slow tests, the tutorials and Javadoc. .ci/run uses it. -->
+      <!-- The gate: it adds the slow tests and all remaining modules. The suites build on it. -->
       <id>ci</id>
       <modules>
         <module>bundles/examples/first-queue</module>
@@ -699,14 +700,75 @@
       </modules>
       <properties>
         <forkCount>${ngrid.test.slowForks}</forkCount>
-        <ngrid.javadoc.phase>package</ngrid.javadoc.phase>
         <ngrid.test.verifier/>
-        <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
+        <ngrid.test.excludedTags>${ngrid.test.suites}</ngrid.test.excludedTags>
         <ngrid.test.tries>40</ngrid.test.tries>
       </properties>
     </profile>
     <profile>
-      <!-- Also adds mutants, model checking, soak tests and benchmark smoke tests. It follows the profile ci, so that it overrides it. -->
+      <!--
+        .ci/run selects suites with Surefire's own property, which also reaches the examples that have no parent. It sets
+        ngrid.suite.NAME as well, for what a tag cannot express.
+      -->
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <ngrid.test.excludedTags/>
+        <ngrid.test.timeout>60m</ngrid.test.timeout>
+      </properties>
+    </profile>
+    <profile>
+      <id>suite-manual</id>
+      <activation>
+        <property>
+          <name>ngrid.suite.manual</name>
+        </property>
+      </activation>
+      <properties>
+        <ngrid.javadoc.phase>package</ngrid.javadoc.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>suite-proof</id>
+      <activation>
+        <property>
+          <name>ngrid.suite.proof</name>
+        </property>
+      </activation>
+      <properties>
+        <ngrid.test.tries>100</ngrid.test.tries>
+        <ngrid.test.seed/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The gate runs only a part of the tries of its jqwik properties, with one seed. -->
+                <id>all-tries</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <excludeJUnit5Engines>junit-jupiter</excludeJUnit5Engines>
+                  <groups>any() | none()</groups>
+                  <excludedGroups>proof</excludedGroups>
+                  <reportsDirectory>${project.build.directory}/all-tries-reports</reportsDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The gate and all suites in one build. It follows the profile ci, so that it overrides it. -->
       <id>full</id>
       <modules>
         <module>bundles/examples/first-queue</module>
@@ -729,7 +791,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs the tests that depend on the JDK once more, on the JDK in this directory. -->
+      <!-- Runs the tests that depend on the JDK once more, on the JDK in this directory. It is part of the suite hosts. -->
       <id>second-jdk</id>
       <activation>
         <property>
@@ -749,6 +811,7 @@
                 </goals>
                 <configuration>
                   <jvm>${ngrid.test.secondJdk}/bin/java</jvm>
+                  <groups>any() | none()</groups>
                   <reportsDirectory>${project.build.directory}/second-jdk-reports</reportsDirectory>
                   <includes>
                     <include>io/ngrid/api/CodecsTest.java</include>

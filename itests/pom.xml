@@ -75,6 +75,7 @@
         <module>frameworks/spring-boot-4</module>
         <module>frameworks/quarkus</module>
         <module>frameworks/vertx</module>
+        <module>camel</module>
       </modules>
     </profile>
     <profile>
@@ -89,7 +90,6 @@
         <module>frameworks/spring-boot-4</module>
         <module>frameworks/quarkus</module>
         <module>frameworks/vertx</module>
-        <!-- Not in CI, because Camel's tests have short timeouts. -->
         <module>camel</module>
       </modules>
     </profile>

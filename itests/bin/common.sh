@@ -10,7 +10,7 @@ build() {
   local list=itests/$1/target/classpath
   if [ ! -f "$list" ] || [ -n "$(find pom.xml bundles itests -name target -prune -o -name node_modules -prune -o \
       \( -name pom.xml -o -path '*/src/main/*' \) -newer "$list" -print -quit)" ]; then
-    ./mvnw -q -B -Pci -Dngrid.javadoc.phase=none -DskipTests "$2" -pl "itests/$1" -am
+    ./mvnw -q -B -Pci -DskipTests "$2" -pl "itests/$1" -am
     touch "$list"
   fi
   classpath=${NGRID_CLASSES:+$NGRID_CLASSES:}itests/$1/target/classes:$(cat "$list")

@@ -16,6 +16,8 @@
 
   <properties>
     <forkCount>1</forkCount>
+    <!-- Camel's tests have no tags. They belong to the suite hosts, and the gate only compiles this module. -->
+    <ngrid.camel.skip>true</ngrid.camel.skip>
   </properties>
 
   <dependencies>
@@ -56,6 +58,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <skip>${ngrid.camel.skip}</skip>
+          <groups>any() | none()</groups>
           <dependenciesToScan>
             <dependency>org.apache.camel:camel-core:test-jar</dependency>
           </dependenciesToScan>
@@ -75,4 +79,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>suite-hosts</id>
+      <activation>
+        <property>
+          <name>ngrid.suite.hosts</name>
+        </property>
+      </activation>
+      <properties>
+        <ngrid.camel.skip>false</ngrid.camel.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <ngrid.camel.skip>false</ngrid.camel.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -274,7 +274,24 @@
 
   <profiles>
     <profile>
-      <id>ci</id>
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <ngrid.test.excludedClasses>**/*IT.java</ngrid.test.excludedClasses>
+      </properties>
+    </profile>
+    <profile>
+      <!-- It follows the profile suite, so that it overrides it. -->
+      <id>suite-hosts</id>
+      <activation>
+        <property>
+          <name>ngrid.suite.hosts</name>
+        </property>
+      </activation>
       <properties>
         <ngrid.test.excludedClasses>**/ShortAssemblyIT.java</ngrid.test.excludedClasses>
       </properties>

@@ -21,7 +21,7 @@
     <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
     <karaf.oldest.version>4.4.0</karaf.oldest.version>
     <felix.downloads>${project.build.directory}/stock/downloads/org/apache/felix</felix.downloads>
-    <!-- Only slow tests need the stock Karafs and the libraries that are installed into them. -->
+    <!-- Only the gate and the suites need the stock Karafs and the libraries that are installed into them. -->
     <ngrid.slowFixtures.phase>none</ngrid.slowFixtures.phase>
   </properties>
 

@@ -124,6 +124,18 @@
       </properties>
     </profile>
     <profile>
+      <id>suite-proof</id>
+      <activation>
+        <property>
+          <name>ngrid.suite.proof</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- The mutants need more time than the other modules leave. -->
+        <ngrid.test.launcher>${ngrid.test.jvm}</ngrid.test.launcher>
+      </properties>
+    </profile>
+    <profile>
       <id>full</id>
       <properties>
         <!-- The mutants need more time than the other modules leave. -->

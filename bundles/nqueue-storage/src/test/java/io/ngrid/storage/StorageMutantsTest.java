@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that each mutant fails its designated test. To run a subset: {@code -Pfull -Dngrid.mutants=27,101}. */
+/** Checks that each mutant fails its designated test. To run a subset: {@code itests/bin/test StorageMutantsTest -Dngrid.mutants=27,101}. */
 class StorageMutantsTest {
     @TempDir
     Path directory;
@@ -24,7 +24,7 @@ class StorageMutantsTest {
                 .allSatisfy(mutation -> assertThat(mutation.mutant().sources()).isNotEmpty());
     }
 
-    @Tag("full")
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("mutations")
     void mutantIsDetected(MutationCase mutation) throws IOException {
@@ -32,7 +32,7 @@ class StorageMutantsTest {
     }
 
     /** A test that also fails on unmodified code would appear to detect every mutant. */
-    @Tag("full")
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("tests")
     void testPassesWithoutMutation(String test) {

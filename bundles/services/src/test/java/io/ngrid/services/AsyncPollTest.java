@@ -23,7 +23,7 @@ class AsyncPollTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cancel", "complete", "completeAsync", "orTimeout"})
-    @Tag("slow")
+    @Tag("hosts")
     void everyElementIsDeliveredQueuedOrDeadLettered(String completion, @TempDir Path directory) {
         try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
             DistributedQueue<String> queue = grid.queueService("jobs");

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * run concurrently on one real node, so that their waits overlap.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("slow")
+@Tag("hosts")
 class CallbackMisbehaviourTest {
     private static final Duration TIMEOUT = Timeouts.HANG;
 

@@ -155,7 +155,7 @@ class QueueListenersTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void slowListenerBlocksNeitherNodeStopNorUnregistration() {
         grid.unbindNode(node);
         grid.bindNode(

@@ -379,7 +379,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void deferredCallsAreBounded() throws Exception {
         for (int i = 0; i < CurrentNode.MAX_DEFERRED; i++) {
             queue.offerAsync("a");

@@ -512,7 +512,7 @@ class TopicListenersTest {
 
     /** Services before 1.9 call {@code catchUp} in the same places, which throws on a node that lags. */
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void subscriptionsAreRetriedIfTheWaitForTheCatalogThrows() throws Exception {
         openNode();
         node.createTopic(TopicSettings.of("orders", "string"));

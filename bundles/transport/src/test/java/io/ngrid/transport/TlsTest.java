@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accepted and rejected connections with real certificates. */
-@Tag("slow")
+@Tag("hosts")
 class TlsTest {
     private static final Duration TIMEOUT = Timeouts.HANG;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the printed procedures that replace a cluster or a disk, and expects a working cluster with all its data. */
-@Tag("slow")
+@Tag("manual")
 class ClusterAdviceTest {
     @TempDir
     Path directory;

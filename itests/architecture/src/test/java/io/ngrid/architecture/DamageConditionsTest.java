@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages the files of running nodes, expects the findings, and follows their advice. */
-@Tag("slow")
+@Tag("faults")
 class DamageConditionsTest {
     private static final String KEPT = "files-kept";
 
@@ -65,7 +65,6 @@ class DamageConditionsTest {
     }
 
     @Test
-    @Tag("full")
     void nodeWithoutRoomForANewLogRefillsOnceTheOthersHaveVerifiedTheirCopies() throws Exception {
         MemoryDisk disk = damagedDiskOfFirstNode();
         disk.capacity(disk.usedBytes() + 4_096);
@@ -78,7 +77,6 @@ class DamageConditionsTest {
     }
 
     @Test
-    @Tag("full")
     void onlyAnOperatorMakesRoomWhileAVoterDoesNotVerifyItsCopy() throws Exception {
         MemoryDisk disk = damagedDiskOfFirstNode();
         started.get(1).dropped = (sender, message) -> message instanceof ManagementMessage;
@@ -155,7 +153,6 @@ class DamageConditionsTest {
     }
 
     @Test
-    @Tag("full")
     void keptFilesOutlastThePromotionWhileTheNewCopyLacksAnElement() throws Exception {
         WatchedNode refilled = start(1, damagedDiskOfFirstNode());
         String advice = awaitFinding(refilled, KEPT, "votes again").advice();

@@ -147,7 +147,7 @@ class EtcFilesTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("manual")
     List<DynamicTest> shippedFilesMeanTheSameHoweverTheyAreSaved() throws IOException {
         Map<String, UnaryOperator<String>> ways = Map.of(
                 "byte order mark", text -> "\uFEFF" + text,

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JMS clients cause trouble on one node, and an operator watches another. Other messages keep flowing, so no queue is stalled. */
-@Tag("slow")
+@Tag("jms")
 class JmsConditionsTest {
     private static final Actor OPERATOR = new Actor("operator", Actor.Channel.SHELL);
     private static final long WAIT = Timeouts.HANG.toMillis();

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Causes the conditions that the manual describes on running nodes, and expects their events, findings and metrics. */
-@Tag("slow")
+@Tag("manual")
 class LiveConditionsTest {
     private static final long MIB = 1 << 20;
 

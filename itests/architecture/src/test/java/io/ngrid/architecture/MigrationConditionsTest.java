@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees and does when applications move from another broker, with a real server and real clients. */
-@Tag("slow")
+@Tag("manual")
 class MigrationConditionsTest {
     private static final Actor OPERATOR = new Actor("operator", Actor.Channel.SHELL);
 

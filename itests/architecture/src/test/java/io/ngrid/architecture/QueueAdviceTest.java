@@ -62,7 +62,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Provokes messages about queues, maps and locks, runs the commands that they print, and expects the problem to end without other losses. */
-@Tag("slow")
+@Tag("manual")
 class QueueAdviceTest {
     private static final String AMQP_BUNDLE = "io.ngrid.amqp [57]";
     private static final int MIB = 1 << 20;

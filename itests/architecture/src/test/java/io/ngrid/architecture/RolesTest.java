@@ -63,7 +63,7 @@ class RolesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
-    @Tag("slow")
+    @Tag("manual")
     void hasItsEffectsOnlyForRolesThatMayHaveThem(String call, Set<Effect> effects) throws Exception {
         assertThat(run(List.of(), call)).as("without a role").isEqualTo(Outcome.FORBIDDEN);
         assertThat(node.effects()).as("without a role").isEmpty();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of schedules, and does with them, on the first of three real nodes. */
-@Tag("slow")
+@Tag("manual")
 class ScheduleConditionsTest {
     private static final String NAME = "nightly-report";
     private static final String CRON = "30 2 * * *";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code .ci/set-version} on a copy of the files that it edits. */
-@Tag("slow")
+@Tag("upgrade")
 class SetVersionTest {
     private static final String SCRIPT = ".ci/set-version";
     private static final List<Path> FILES =

@@ -77,20 +77,20 @@ class JavaUtilContractsTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("hosts")
     Stream<DynamicNode> queueOnTheOtherHandles(Nodes nodes) {
         Handle[] others = EnumSet.complementOf(EnumSet.of(Handle.PLAIN)).toArray(Handle[]::new);
         return on(nodes, subject -> contractOf(subject.queue(nodes.newName())), others);
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("hosts")
     Stream<DynamicNode> map(Nodes nodes) {
         return mapOn(nodes, Handle.PLAIN, Handle.SERVICE);
     }
 
     @TestFactory
-    @Tag("full")
+    @Tag("hosts")
     Stream<DynamicNode> mapOnTheOtherHandles(Nodes nodes) {
         return mapOn(nodes, Handle.BUNDLE, Handle.TEST_NODE);
     }

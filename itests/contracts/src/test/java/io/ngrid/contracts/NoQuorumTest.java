@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every method on a node whose peers are down. The test node is omitted, because it always has a quorum. */
-@Tag("slow")
+@Tag("faults")
 class NoQuorumTest {
     private static final String ACQUIRE = "DistributedLock.acquire()";
 

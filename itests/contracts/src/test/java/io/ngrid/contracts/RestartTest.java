@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every method just after a restart, on a node that has missed the latest writes. A test node is alone, so it misses none. */
 @ExtendWith(SharedNodes.class)
-@Tag("slow")
+@Tag("faults")
 class RestartTest {
     private static final Set<String> IDENTITIES = Set.of("NGridNode.id()", "DistributedQueue.hashCode()");
 

@@ -34,7 +34,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.wiring.BundleWiring;
 
 /** The first things that an application's author tries, and what an update leaves behind. */
-@Tag("slow")
+@Tag("hosts")
 class ApplicationSetupIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
     private static final String MANAGEMENT = "(objectClass=io.ngrid.spi.admin.Management)";

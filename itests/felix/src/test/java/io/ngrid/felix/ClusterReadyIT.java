@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.ServiceReference;
 
 /** The container's node is node-1; the other nodes run in plain Java. */
-@Tag("slow")
+@Tag("hosts")
 class ClusterReadyIT {
     private static final String READY = "(objectClass=io.ngrid.api.ClusterReady)";
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";

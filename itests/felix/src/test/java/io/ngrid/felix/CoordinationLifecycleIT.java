@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 
 /** How held entries and the schedules of files follow the lifecycle of bundles and configurations. */
-@Tag("slow")
+@Tag("hosts")
 class CoordinationLifecycleIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
     private static final String MANAGEMENT = "(objectClass=io.ngrid.spi.admin.Management)";

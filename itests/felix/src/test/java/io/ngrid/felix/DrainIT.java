@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 
 /** Busy workers finish and are acknowledged before their node closes, whatever stops first. */
-@Tag("slow")
+@Tag("hosts")
 class DrainIT {
     private static final int CAPACITY = 10;
 

@@ -32,7 +32,7 @@ class EtcFilesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void copyOfNodeFileIsIgnored() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {
             container.configure("io.ngrid.node~old", node("old"));
@@ -55,7 +55,7 @@ class EtcFilesIT {
     }
 
     @Test
-    @Tag("slow") // problems are reported after ten seconds
+    @Tag("hosts") // problems are reported after ten seconds
     @Observes(findings = {"file-refused", "file-differs", "file-ignored", "codec-missing", "listener-refused"})
     void nodeReportsIgnoredFilesAndMissingCodecsUntilTheirCausesEnd() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {

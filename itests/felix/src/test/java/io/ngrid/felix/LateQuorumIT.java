@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 
 /** Components whose activation fails. Each has its own bundle. The container's node is node-1, and node-2 runs in plain Java. */
-@Tag("slow")
+@Tag("hosts")
 class LateQuorumIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
     private static final String IMMEDIATE = "immediate='true'";

@@ -25,7 +25,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 
 /** Singletons stop while their component is active and their lock is held, whatever stops first. */
-@Tag("slow")
+@Tag("hosts")
 class SingletonIT {
     private static final String STOP = " stop active=true held=true";
 

@@ -38,7 +38,7 @@ class TopicsIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void selectorsInFilesHoldWithoutTheAmqpServer() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {
             container.configure("io.ngrid.topic~a", Map.of("name", "orders"));
@@ -72,7 +72,7 @@ class TopicsIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void listenersGetEveryPublicationOrAreNotified() throws Exception {
         Path durable = Files.createFile(directory.resolve("durable"));
         Path temporary = Files.createFile(directory.resolve("temporary"));

@@ -16,7 +16,7 @@ class FuzzTest {
 
     /** Runs in a separate process, with a small heap and with Netty's leak detector enabled from the start. */
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void shortFuzzRunPasses() throws IOException {
         Process fuzz = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RecordGeneratorTest {
     /** A type that the generator cannot build would never be fuzzed. */
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void generatesEveryMessageRequestAndAction() {
         RecordGenerator values = new RecordGenerator(new SplittableRandom(1), Request.Batch.class);
         for (Class<?> type : List.of(Message.class, Request.class, Action.class)) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A fault planted in the code is a step that the specification does not allow. */
-@Tag("full")
+@Tag("proof")
 class ReplayMutantsTest {
     @TempDir
     Path directory;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Validates simulated runs of the real cores and storage against the specification, step by step. */
-@Tag("full")
+@Tag("proof")
 class ReplayTest {
     private static final long SEEDS = 20;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
  * Checks the specification exhaustively within small bounds and by random walks, and checks that TLC finds every
  * injected bug.
  */
-@Tag("full")
+@Tag("proof")
 class SpecificationTest {
     private static final ExecutorService EXECUTOR = Executors.newFixedThreadPool(2);
 

@@ -91,7 +91,7 @@ class CheckpointScheduleTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void heldLockCausesFewWritesInADayWithLargeMaps() {
         startWithMap(25); // the simulated disk and the monitors keep many copies on the heap
 

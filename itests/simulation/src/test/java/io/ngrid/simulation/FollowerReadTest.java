@@ -117,7 +117,7 @@ class FollowerReadTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void detectsMutants(@TempDir Path directory) throws IOException {
         for (Mutant mutant : MUTANTS) {
             assertThat(new MutationCase(mutant, FollowerReadTest.class.getName() + "#deposedLeaderAnswersNoRead")

@@ -114,7 +114,7 @@ class LoadMutantsTest {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("selected")
-    @Tag("full")
+    @Tag("proof")
     void detects(MutationCase mutation, @TempDir Path directory) throws IOException {
         assertThat(mutation.isDetected(directory)).as(mutation.mutant().name()).isTrue();
     }

@@ -72,7 +72,7 @@ class LoadTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void strandedVoterIsServedAlthoughTheWritesInFlightTakeHalfAMinute() {
         run(new LoadPlan(
                 1,
@@ -108,7 +108,7 @@ class LoadTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void strandedVoterIsServedAlthoughAllDisksAreSaturated() {
         run(new LoadPlan(
                 910_236,
@@ -132,14 +132,14 @@ class LoadTest {
                 920_040, 920_140, 920_336, 920_476, 920_532, 921_012, 921_128, 921_204, 2_300_028, 2_300_376, 3_000_012,
                 4_000_044, 4_000_668, 4_001_532
             })
-    @Tag("full")
+    @Tag("proof")
     void progressesInRareCombinations(long seed) {
         run(LoadPlan.of(seed));
     }
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("proof")
     void sevenNodesRecover(Disturbance disturbance) {
         run(new LoadPlan(
                 1, 7, 7, Calls.OFFERS, 64 << 10, PORT, Bandwidth.UNLIMITED, MILLI, MILLI, 10, false, disturbance));

@@ -26,7 +26,7 @@ class OutOfMemoryMutantsTest {
                 .allSatisfy(mutation -> assertThat(mutation.mutant().sources()).isNotEmpty());
     }
 
-    @Tag("full")
+    @Tag("proof")
     @ParameterizedTest
     @MethodSource("mutants")
     void detectsMutant(MutationCase mutant) throws IOException {

@@ -110,7 +110,7 @@ class SeedRegressionTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {660_204, 660_235, 807_198, 811_268, 813_568, 814_090, 2_300_069})
-    @Tag("full")
+    @Tag("proof")
     void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
         assertThat(outcome.rule()).as(outcome.message()).isNull();

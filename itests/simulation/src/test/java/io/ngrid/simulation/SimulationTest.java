@@ -27,7 +27,7 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void remainingSeedsPass() throws InterruptedException {
         assertThat(Simulate.run("--seeds", "58-160")).isTrue();
         assertThat(Simulate.run("--seeds", "181-200", "--lasting")).isTrue();

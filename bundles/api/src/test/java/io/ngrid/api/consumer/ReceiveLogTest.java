@@ -63,7 +63,7 @@ class ReceiveLogTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void queueThatStaysMissingIsLogged() {
         for (int i = 0; i <= Receiver.QUIET_FAILURES_AT_START; i++) {
             orders.failNext(MISSING);

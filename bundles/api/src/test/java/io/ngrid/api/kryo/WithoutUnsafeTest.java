@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class WithoutUnsafeTest {
     }
 
     @Test
+    @Tag("hosts")
     @EnabledForJreRange(minVersion = 23)
     void bytesAreUnchangedWhenUnsafeIsDenied() throws Exception {
         assertThat(run(SameBytes.class, DENY)).isEmpty();
@@ -64,6 +66,7 @@ class WithoutUnsafeTest {
     }
 
     @Test
+    @Tag("hosts")
     @EnabledForJreRange(minVersion = 24)
     void rejectsClassWhoseEncodingDependsOnUnsafe() throws Exception {
         assertThat(run(BoundString.class, "--sun-misc-unsafe-memory-access=allow"))
@@ -78,6 +81,7 @@ class WithoutUnsafeTest {
     }
 
     @Test
+    @Tag("hosts")
     @EnabledForJreRange(minVersion = 23)
     void classesOfAnOpenedJdkPackageNeedNoUnsafe() throws Exception {
         assertThat(run(JdkFields.class, DENY, "--add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED"))
@@ -85,6 +89,7 @@ class WithoutUnsafeTest {
     }
 
     @Test
+    @Tag("hosts")
     @EnabledForJreRange(minVersion = 23)
     void rejectsSerializerThatNeedsUnsafeAndSuggestsOption() throws Exception {
         assertThat(run(UsesFieldSerializer.class, DENY, "-Dkryo.unsafe=true"))

@@ -40,14 +40,13 @@ class RandomShapesTest {
     private int acceptedKeys;
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void noShapeChangesSilently() throws Exception {
         check(SEED, 120);
     }
 
     @Test
-    @Tag("full")
-    @Tag("slow")
+    @Tag("proof")
     void noShapeChangesSilentlyWithMoreSeeds() throws Exception {
         for (int i = 1; i <= 10; i++) {
             check(SEED + i, 200);

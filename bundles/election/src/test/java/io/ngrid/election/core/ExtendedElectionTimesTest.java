@@ -2,7 +2,7 @@ package io.ngrid.election.core;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("proof")
 class ExtendedElectionTimesTest extends ElectionTimesTest {
     @Override
     int runs() {

@@ -58,9 +58,8 @@ class RandomScheduleTest {
         assertThat(cluster.highestEpoch()).as("no needless election").isEqualTo(epoch);
     }
 
-    @Tag("full")
+    @Tag("proof")
     @Property(tries = 100)
-    @Tag("slow")
     void H26_highestIdEventuallyLeadsInMoreSchedules(
             @ForAll @LongRange(max = 1_000_000_000) long seed,
             @ForAll @IntRange(min = 2, max = 5) int size,

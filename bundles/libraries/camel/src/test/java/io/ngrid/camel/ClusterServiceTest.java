@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every test also checks that no exchange has run without the lock, or has overlapped with one of a later holder. */
-@Tag("slow")
+@Tag("hosts")
 class ClusterServiceTest {
     private static final String NAMESPACE = "jobs";
     private static final String LOCK = "camel.jobs";

@@ -72,7 +72,7 @@ class TestNodeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void dataSurvivesCheckpoints() {
         DistributedQueue<byte[]> queue = grid.queue("large", Codecs.bytes());
         for (int i = 0; i < 400; i++) { // more than the heap, and enough for several checkpoints

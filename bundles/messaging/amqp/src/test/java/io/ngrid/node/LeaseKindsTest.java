@@ -62,7 +62,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs every kind of lease through each scenario. A follower holds them all, and the test reads their deadlines from its replica, which is
  * accessible only in this package.
  */
-@Tag("slow")
+@Tag("jms")
 class LeaseKindsTest {
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final long ENDED = -1;

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Damage to the real files of running nodes, as {@code operate/damage.md} describes it. */
 @Tag("slow")
 class DamagedFilesTest {
+    private static final long FIRST_SEED = Long.getLong("ngrid.test.seed", 1);
 
     private static final int COUNT = 600;
 
@@ -172,8 +173,18 @@ class DamagedFilesTest {
     }
 
     static LongStream seeds() {
-        long first = Long.getLong("ngrid.test.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("ngrid.test.tries", 10) / 10);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + 4);
+    }
+
+    static LongStream furtherSeeds() {
+        return LongStream.range(FIRST_SEED + 4, FIRST_SEED + 10);
+    }
+
+    @Tag("proof")
+    @ParameterizedTest
+    @MethodSource("furtherSeeds")
+    void differentDamageLosesNothingWithFurtherSeeds(long seed) throws IOException {
+        differentDamageOnEachNodeAndACrashLoseNothing(seed);
     }
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ class AlertRulesTest {
     private static final Path CASES = Path.of("src/test/prometheus/ngrid-alerts-test.yaml");
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     void rulesAreValidAndFireAsSpecified() throws IOException, InterruptedException {
         assertThat(Promtool.run("", "check", "rules", "--lint-fatal", RULES.toString()))
                 .contains("SUCCESS");

@@ -281,7 +281,7 @@ class MetricsServletTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     void queueThatUsesMostOfTheMemoryIsNamed() throws Exception {
         NGridNode node = watch(
                 cluster(1).start(1, config -> config.durability(Durability.OS).option("queues.memory.max", "64K")));

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants conditions on real nodes, and expects their findings, the alerts that Prometheus derives from a scrape, and their end. */
-@Tag("slow")
+@Tag("manual")
 class PlantedConditionsTest {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final Duration HOUR = Duration.ofHours(1);

@@ -41,7 +41,7 @@ class NodeTlsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void reloadsOnlyConsistentFiles() throws IOException {
         Tls settings = Certificates.copy(Certificates.HOME.resolve("node-1"), files);
         NodeTls tls = open(settings);
@@ -143,7 +143,7 @@ class NodeTlsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void matchesHostNames() throws IOException {
         X509Certificate elsewhere = certificate(Certificates.HOME, "elsewhere");
         assertThat(NameMatching.matchesHost(elsewhere, "192.0.2.1")).isTrue();
@@ -155,7 +155,7 @@ class NodeTlsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void generatesOwnerOnlyFiles() throws IOException {
         Path node = Certificates.HOME.resolve("node-1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node)))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TlsInitTest {
     @Test
-    @Tag("slow")
+    @Tag("hosts")
     void validityDoesNotDependOnTimeZoneOrLocale(@TempDir Path directory) throws Exception {
         Instant start = Instant.now();
         ProcessBuilder builder = new ProcessBuilder(

@@ -70,7 +70,7 @@ class ActiveMqComparisonTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("jms")
     List<DynamicTest> eachScenarioObservesWhatItStates(@TempDir Path directory) throws Exception {
         Broker activeMq = startActiveMq(directory.resolve("activemq"));
         Broker ngrid = startNGrid(directory);

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each client program of docs/jms in its own process, against three nodes. */
-@Tag("slow")
+@Tag("jms")
 class ClientExamplesTest {
     private static final String PYTHON = "/usr/bin/python3";
 

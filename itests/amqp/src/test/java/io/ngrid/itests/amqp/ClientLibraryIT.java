@@ -90,7 +90,7 @@ class ClientLibraryIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void worksAlone() throws Exception {
         try (Endpoints cluster = new Endpoints(directory)) {
             for (ClientLibrary library : ClientLibrary.values()) {
@@ -100,7 +100,7 @@ class ClientLibraryIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void worksWithTlsBesideStockQpidJmsAndAnOlderNetty() throws Exception {
         ServerCertificate certificate = ServerCertificate.create(directory.resolve("tls"));
         try (Endpoints cluster = new Endpoints(directory, certificate)) {
@@ -114,7 +114,7 @@ class ClientLibraryIT {
 
     /** The old node keeps the cluster at its feature level, as during an upgrade. */
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void worksWithBothNodesOfAClusterThatHasOneOfTheOldestSupportedRelease() throws Exception {
         List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(OLDEST_RELEASE));
         ClientLibrary.testClassPath().stream()

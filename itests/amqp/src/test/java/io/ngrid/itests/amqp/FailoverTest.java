@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes with the server's default settings are killed in turn under a {@link JmsWorkload}, whose connections are then cut. */
-@Tag("slow")
+@Tag("jms")
 class FailoverTest {
     /** Kills after those of the leader and the other two nodes, for a longer run. */
     private static final int MORE_KILLS = Integer.getInteger("ngrid.amqp.kills", 0);

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ngrid-move-backlog} deletes a message only if NGrid delivers what the broker's own client would have. */
-@Tag("slow")
+@Tag("jms")
 class FaithfulMoveIT {
     private static final String ACTIVEMQ = "activemq";
     private static final String ARTEMIS = "artemis";
@@ -87,7 +87,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void theClientOfActiveMq5CopiesEveryKindOfMessage() throws Exception {
         try (ActiveMq5 broker = new ActiveMq5(directory.resolve("activemq-5"))) {
             broker.samples("sendAll", false, queue);
@@ -126,7 +125,6 @@ class FaithfulMoveIT {
 
     /** @param doubtful the samples that the broker does not convert faithfully */
     @ParameterizedTest
-    @Tag("full")
     @CsvSource({
         "activemq, false, (map|headers)-unicode|stream-(special|large)",
         "activemq, true, (map|headers)-unicode|stream-(special|large)|object-(decimal|large)",
@@ -157,7 +155,6 @@ class FaithfulMoveIT {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @ValueSource(strings = {ACTIVEMQ, ARTEMIS})
     void failedRunsUseUpNoMessage(String name) throws Exception {
         OldBroker broker = brokers.get(name);
@@ -189,7 +186,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void leavesATextThatAmqpCannotHold() throws Exception {
         OldBroker broker = brokers.get(ARTEMIS);
         Samples.send(broker.factory(), queue, List.of(session -> session.createTextMessage("\ud83d")));
@@ -200,7 +196,6 @@ class FaithfulMoveIT {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @CsvSource({
         "activemq, 1.6.0, own", "activemq, 1.6.0, amqp", "activemq, amqp, own", "activemq, own, amqp",
                 "activemq, own, own",
@@ -211,7 +206,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void bothFormsAgreeOnTheIdsOfConvertedMessages() throws Exception {
         try (OldBroker broker = OldBroker.restrictedActiveMq(directory.resolve("converting"))) {
             interruptAndResume(broker, "amqp", "own");
@@ -219,7 +213,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void theOwnClientUnwrapsTheMessagesOfAmqpClients() throws Exception {
         OldBroker broker = brokers.get(ACTIVEMQ);
         ConnectionFactory amqp = new JmsConnectionFactory("amqp://127.0.0.1:" + broker.amqpPort());
@@ -256,7 +249,6 @@ class FaithfulMoveIT {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @CsvSource({"activemq, object-decimal", "artemis, bytes-repetitive"})
     void keepsAnOriginalWhoseCopyTheReleasedCommandHasDamaged(String name, String sample) throws Exception {
         OldBroker broker = brokers.get(name);
@@ -277,7 +269,6 @@ class FaithfulMoveIT {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @CsvSource({"bytes-large, false", "bytes-large, true", "stream-large, false", "object-large, false"})
     void copiesNoPartOfALargeMessageWhoseConnectionFails(String sample, boolean compress) throws Exception {
         OldBroker broker = brokers.get(ARTEMIS);
@@ -305,7 +296,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void aRehearsalMakesNoMessageADuplicate() throws Exception {
         OldBroker broker = brokers.get(ACTIVEMQ);
         Samples.send(broker.factory(), queue, "plain");
@@ -325,7 +315,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void usesAServerThatCannotCheckTargetsOnlyOnRequest() throws Exception {
         OldBroker broker = brokers.get(ACTIVEMQ);
         Samples.send(broker.factory(), queue, "headers-unicode");
@@ -353,7 +342,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void theCountRevealsAMessageThatBrowsersDoNotSee() throws Exception {
         OldBroker broker = brokers.get(ARTEMIS);
         try (JMSContext context = broker.factory().createContext()) {
@@ -367,7 +355,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void withoutACountOnlyABrowserChecksTheResult() throws Exception {
         try (OldBroker broker = OldBroker.restrictedActiveMq(directory.resolve("uncounted"));
                 Connection other = broker.factory().createConnection()) {
@@ -389,7 +376,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void explainsWrongArgumentsWithoutTheirPasswords() throws Exception {
         String closed = "://me:hunter2@127.0.0.1:" + Ports.free(1)[0] + "?jms.password=hunter2&password=hunter2";
         assertThat(new Mover(List.of("--client", "absent", "tcp" + closed), ngridPort()).run(2, queue))
@@ -409,7 +395,6 @@ class FaithfulMoveIT {
     }
 
     @Test
-    @Tag("full")
     void onlyAmqpNeedsAPermissionForTheCountOfArtemis() throws Exception {
         try (OldBroker broker = OldBroker.artemis(directory.resolve("restricted"), true)) {
             Samples.send(broker.factory(), queue, "plain");
@@ -420,7 +405,6 @@ class FaithfulMoveIT {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @FieldSource("REMOVED_BY_ARTEMIS")
     void reportsThatArtemisHasMadeADeadLetterOfAMessage(String sample) throws Exception {
         OldBroker broker = brokers.get(ARTEMIS);
@@ -435,7 +419,6 @@ class FaithfulMoveIT {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @FieldSource("REMOVED_BY_ARTEMIS")
     void amqpRequestsNothingThatArtemisMightDiscard(String sample) throws Exception {
         OldBroker broker = brokers.get(ARTEMIS);

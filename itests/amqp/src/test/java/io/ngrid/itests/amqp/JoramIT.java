@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Joram's conformance tests for both JMS APIs, with NGrid's client libraries and with stock Qpid JMS. Each run needs its own cluster, because the client IDs are fixed.
  */
-@Tag("slow")
+@Tag("jms")
 class JoramIT {
     private static final int TESTS = 196;
     private static final List<Run> RUNS = new ArrayList<>();

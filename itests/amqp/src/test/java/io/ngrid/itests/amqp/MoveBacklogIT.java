@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The executable jar needs nothing else, and prints nothing but its report. {@link MoveBacklogTest} checks its behavior. */
-@Tag("slow")
+@Tag("jms")
 class MoveBacklogIT {
     @Test
     void theJarMovesAQueue(@TempDir Path directory) throws Exception {

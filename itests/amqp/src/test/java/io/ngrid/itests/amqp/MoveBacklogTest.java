@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ngrid-move-backlog} moves messages from real brokers, although it is killed, and reports what it cannot move. */
-@Tag("slow")
+@Tag("jms")
 class MoveBacklogTest {
     private static final int MESSAGES = 450;
     private static final int BATCH = 100;
@@ -138,7 +138,6 @@ class MoveBacklogTest {
     }
 
     @Test
-    @Tag("full")
     void reportsEachQueueThatItCannotMove() throws Exception {
         cluster.node().createQueue(QueueSettings.of("texts", "string"));
         cluster.node().createQueue(QueueSettings.of("full", "ngrid.amqp").withCapacity(2));
@@ -208,7 +207,6 @@ class MoveBacklogTest {
     }
 
     @Test
-    @Tag("full")
     void refusesToOverlapWithAnotherRun() throws Exception {
         try (Connection other = new JmsConnectionFactory(cluster.addresses().get(1))
                 .createConnection(Endpoints.USER, Endpoints.PASSWORD)) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The node's port and the AMQP port read, refuse and reload the same TLS files. */
-@Tag("slow")
+@Tag("jms")
 class TlsPortsTest {
     private static final char[] PASSWORD = "secret".toCharArray();
 

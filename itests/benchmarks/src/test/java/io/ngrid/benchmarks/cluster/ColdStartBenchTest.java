@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ColdStartBenchTest {
     @Test
-    @Tag("full")
+    @Tag("proof")
     void reportsOneNodeAndThree(@TempDir Path directory) throws Exception {
         new ColdStartBench(Duration.ofMillis(200), directory).run("smoke");
 

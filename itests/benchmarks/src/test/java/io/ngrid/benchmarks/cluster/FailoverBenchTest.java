@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FailoverBenchTest {
     @Test
-    @Tag("full")
+    @Tag("proof")
     void callsResumeAfterLeaderIsKilled(@TempDir Path directory) throws Exception {
         new FailoverBench(2, directory).run("smoke");
         assertThat(directory.resolve("failover.txt")).content().contains("2 times: p50 ");

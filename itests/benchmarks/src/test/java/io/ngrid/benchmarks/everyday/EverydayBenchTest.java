@@ -22,7 +22,7 @@ class EverydayBenchTest {
     Path directory;
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void reportsEveryRowAndColumn() throws Exception {
         new EverydayBench(List.of(), SHORT, false, directory).run("smoke");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs only NGrid, because this module's build does not provide the other products. */
 class PeersBenchTest {
     @Test
-    @Tag("full")
+    @Tag("proof")
     @EnabledOnOs(OS.LINUX)
     void reportsRowsAndSystemsThatAreNotWarm(@TempDir Path directory) throws Exception {
         new PeersBench(List.of("NGrid"), List.of("1 thread"), new Pace(1, 50, 0), "etcd", directory).run("smoke");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("proof")
 class ScaleBenchTest {
     @Test
     void measuresEveryGoal(@TempDir Path directory) throws IOException {

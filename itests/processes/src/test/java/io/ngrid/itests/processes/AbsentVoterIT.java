@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * both tests. Writes must continue throughout; {@link SnapshotRateIT} measures their rate. Pauses of the leader and its
  * apply lane are printed.
  */
-@Tag("full")
+@Tag("faults")
 class AbsentVoterIT {
     private static final long MIB = 1 << 20;
     private static final int ELEMENT_BYTES = 100_000;

@@ -124,7 +124,7 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     void sbomDescribesExactlyTheJarsAndTheLibrariesWithinThem() throws Exception {
         Map<String, String> hashes = new HashMap<>();
         try (Stream<Path> files = Files.walk(home)) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clustered Camel routes on three Karafs. {@link JmsIT} has a short form with one. */
-@Tag("full")
+@Tag("hosts")
 class CamelClusterIT {
     @RegisterExtension
     final KarafNodes karafs = new KarafNodes();

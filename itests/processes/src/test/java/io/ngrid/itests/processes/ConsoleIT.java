@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The console in three real Karafs. The console's own tests cover each route; these cover the server, JAAS and OSGi. */
-@Tag("slow")
+@Tag("manual")
 class ConsoleIT {
     @RegisterExtension
     static final ConsoleCluster CLUSTER = new ConsoleCluster();

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The distribution as containers run it: read-only, not as root, and configured by the variables of the shipped files. */
 @EnabledOnOs(OS.LINUX)
-@Tag("slow")
+@Tag("hosts")
 class ContainerIT {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final String FAST_START = "-Xmx192m " + QuickJvm.OPTIONS;
@@ -72,7 +72,6 @@ class ContainerIT {
     }
 
     @Test
-    @Tag("full")
     void statefulSetSurvivesTheReplacementOfItsLeader() throws Exception {
         int port = Ports.free(1)[0];
         List<Pod> pods = List.of(new Pod(0, port), new Pod(1, port), new Pod(2, port));

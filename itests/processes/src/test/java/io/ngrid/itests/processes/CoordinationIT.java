@@ -60,7 +60,7 @@ class CoordinationIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void nodeIsUpdatedAndLeaderIsKilled() throws IOException {
         ShopContainer updated = nodeIn("FOLLOWER");
         ShopContainer leader = nodeIn("LEADER");
@@ -77,7 +77,7 @@ class CoordinationIT {
     }
 
     @Test
-    @Tag("full")
+    @Tag("faults")
     void nodesAreKilledRepeatedlyAndShutDown() throws IOException {
         killAtNextMinute(List.of(nodeIn("LEADER")), 50);
         killAtNextMinute(List.of(nodeIn("FOLLOWER")), 20);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's demo with few messages: three Karaf processes, a killed leader, and a check of the ledgers. */
-@Tag("slow")
+@Tag("manual")
 class DemoIT {
     private static final Path SCRIPT = Path.of("../../karaf-assembly/target/assembly/bin/ngrid-demo");
     private static final Pattern PASS = Pattern.compile(
@@ -34,7 +34,6 @@ class DemoIT {
 
     /** {@link #keepsTheClusterRunningUntilInterrupted} checks the same result, but not the exit status. */
     @Test
-    @Tag("full")
     void deliversExactlyOnceInOrderWhenLeaderIsKilled() throws IOException, InterruptedException {
         List<String> output = run(0, "--messages", "1000");
         Matcher last = PASS.matcher(output.get(output.size() - 1));
@@ -48,7 +47,6 @@ class DemoIT {
     }
 
     @Test
-    @Tag("full")
     void detectsInjectedFaults() throws IOException, InterruptedException {
         List<String> output =
                 run(1, "--messages", "200", "--plant", "lost", "--plant", "doubled", "--plant", "swapped");

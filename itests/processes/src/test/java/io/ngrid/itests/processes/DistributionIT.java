@@ -37,7 +37,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The distribution, unpacked and started with its scripts as an operator would. */
-@Tag("slow")
+@Tag("manual")
 class DistributionIT {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final String COMMANDS = "These commands move it: ";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An old release rejoins after the cluster has raised its feature level. */
-@Tag("full")
+@Tag("upgrade")
 class FeatureLevelIT {
     private static final int OLD = 2;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * This build reads everything that format 1 stored. While the feature level is 0, the old release also reads everything
  * that this build writes, so an upgrade can be rolled back.
  */
-@Tag("slow")
+@Tag("upgrade")
 class Format1IT {
     @RegisterExtension
     final PlainCluster one = PlainCluster.of(1);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Initial cluster formation, with a process per node. */
-@Tag("slow")
+@Tag("faults")
 class FormationIT {
 
     @RegisterExtension

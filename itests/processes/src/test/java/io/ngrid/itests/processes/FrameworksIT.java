@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The applications in itests/frameworks, whose frameworks choose the versions of shared libraries. Each opens a directory that the last
  * release has written, must encode keys and values as that release does, and uses the JMS factory of a test node.
  */
-@Tag("slow")
+@Tag("hosts")
 class FrameworksIT {
     private static final Path PROJECTS =
             Path.of("../frameworks").toAbsolutePath().normalize();

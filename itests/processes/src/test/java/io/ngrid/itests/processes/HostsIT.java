@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The Karafs in the table of docs/operate/hosts.md. */
-@Tag("slow")
+@Tag("hosts")
 class HostsIT {
     private static final String PROMPT = "karaf@root()> ";
 
@@ -131,14 +131,12 @@ class HostsIT {
     }
 
     @Test
-    @Tag("full")
     void everythingWorksOnTheOldestKarafFromTheKar() throws Exception {
         layOut(KarafHost.OLDEST);
         installAndUseEverything("kar:install file:" + System.getProperty("ngrid.kar"));
     }
 
     @Test
-    @Tag("full")
     void everythingWorksOnTheOldestEquinoxFromMaven() throws Exception {
         layOut(KarafHost.OLDEST.onEquinox());
         installFromMavenAndUseEverything();
@@ -146,7 +144,6 @@ class HostsIT {
     }
 
     @Test
-    @Tag("full")
     void everythingWorksInTheLayoutOfOpenHab() throws Exception {
         layOut(KarafHost.LATEST.onEquinox());
         karaf.useDataDirectory(karaf.base());

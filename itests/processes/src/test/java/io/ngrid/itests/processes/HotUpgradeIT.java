@@ -32,6 +32,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * over between the nodes. The last test checks the traffic of all others.
  */
 @Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS) // so that the subclass has its own cluster
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HotUpgradeIT {
     private static final String COMMAND_ACL = "org.apache.karaf.command.acl.ngrid.cfg";
@@ -53,19 +55,19 @@ class HotUpgradeIT {
             Pattern.compile("application error in (transacted|relay-\\d): .*: The server is closing: .*");
 
     @RegisterExtension
-    static final ShopCluster CLUSTER = new ShopCluster();
+    final ShopCluster cluster = new ShopCluster();
 
-    private static final List<ShopContainer> nodes = CLUSTER.nodes();
-    private static Kar last;
-    private static Kar built;
-    private static List<String> amqpAddresses;
-    private static JmsWorkload jms;
-    private static MinutelySchedule schedule;
+    private final List<ShopContainer> nodes = cluster.nodes();
+    Kar last;
+    Kar built;
+    private List<String> amqpAddresses;
+    private JmsWorkload jms;
+    private MinutelySchedule schedule;
 
     @BeforeAll
-    static void start() throws Exception {
+    void start() throws Exception {
         built = Kar.built();
-        last = CLUSTER.start(
+        last = cluster.start(
                 Release.LAST, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
         schedule = MinutelySchedule.declare(nodes);
         amqpAddresses = installAmqp();
@@ -75,14 +77,14 @@ class HotUpgradeIT {
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         if (jms != null) {
             jms.close();
         }
     }
 
     /** Installs the JMS features from the KAR, and returns the address of each node. */
-    private static List<String> installAmqp() throws IOException {
+    private List<String> installAmqp() throws IOException {
         List<String> addresses = new ArrayList<>();
         for (ShopContainer node : nodes) {
             int port = Ports.free(1)[0];
@@ -93,28 +95,16 @@ class HotUpgradeIT {
         return addresses;
     }
 
-    @Test
-    @Order(1)
-    @Tag("full")
-    @Timeout(value = 20, unit = TimeUnit.MINUTES) // six installations may exceed the default on a busy machine
-    void upgradesAllNodesWithTheInstallerAndReturns() throws IOException {
-        Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
-        CLUSTER.followersThenLeader(node -> install(node, last, built));
-        CLUSTER.followersThenLeader(node -> install(node, built, last));
-        CLUSTER.assertLevel(Release.LAST);
-        assertNothingRepeated.run();
-    }
-
     /** The first node is upgraded manually, so that one run covers both procedures. */
     @Test
     @Order(2)
     void upgradesFromTheLastRelease() throws IOException {
-        Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
-        CLUSTER.followersThenLeader(node -> {
+        Runnable assertNothingRepeated = cluster.watchForRepeats();
+        cluster.followersThenLeader(node -> {
             Map<String, String> configuration = node.configuration();
             if (node == nodes.get(0)) {
                 node.run("kar:install file:" + built.file());
-                CLUSTER.replaceAllBundles(node, last, built, "ngrid", "ngrid-amqp", "ngrid-jms", "ngrid-jakarta-jms");
+                cluster.replaceAllBundles(node, last, built, "ngrid", "ngrid-amqp", "ngrid-jms", "ngrid-jakarta-jms");
                 assertThat(node.configuration()).containsAllEntriesOf(configuration);
                 jms.awaitProgress();
             } else {
@@ -124,9 +114,9 @@ class HotUpgradeIT {
                         assertThat(withNewRules.get(file)).as(file).startsWith(text));
             }
         });
-        CLUSTER.assertLevel(Release.LAST);
+        cluster.assertLevel(Release.LAST);
         if (Release.LAST.hasLowerLevel()) {
-            CLUSTER.raiseFeatureLevel(Release.CURRENT);
+            cluster.raiseFeatureLevel(Release.CURRENT);
         }
         assertNothingRepeated.run();
     }
@@ -135,13 +125,13 @@ class HotUpgradeIT {
     @Order(3)
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // seven installations may exceed the default on a busy machine
     void installsAReleaseWithTheSameApiAndReturnsWithoutRestartingApplications() throws Exception {
-        Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
-        Kar next = NextKar.withSameApi(built, CLUSTER.directory());
+        Runnable assertNothingRepeated = cluster.watchForRepeats();
+        Kar next = NextKar.withSameApi(built, cluster.directory());
         nodes.get(2).karaf().edit(COMMAND_ACL, Map.of("futureChange", "admin"));
         List<List<String>> factories = connectionFactories();
 
         failsToInstallBrokenReleases(nodes.get(0), next);
-        if (CLUSTER.leader() != nodes.get(2)) {
+        if (cluster.leader() != nodes.get(2)) {
             nodes.get(2).run("ngrid:leader-transfer " + nodes.get(2).id()); // the command must run on a leader once
         }
         replaceWithSameApi(built, next);
@@ -161,7 +151,7 @@ class HotUpgradeIT {
     @Test
     @Order(4)
     void scriptsUseTheInstalledVersion() throws IOException {
-        CLUSTER.checkScripts();
+        cluster.checkScripts();
     }
 
     /** It precedes the kills, because a downtime may drop occurrences. */
@@ -175,7 +165,7 @@ class HotUpgradeIT {
     @Test
     @Order(6)
     void survivesTheKillOfTheLeader() throws IOException {
-        ShopContainer killed = CLUSTER.leader();
+        ShopContainer killed = cluster.leader();
         killed.karaf().kill();
         nodes.stream().filter(node -> node != killed).forEach(ShopContainer::awaitWork);
         jms.awaitProgress();
@@ -187,16 +177,16 @@ class HotUpgradeIT {
     @Test
     @Order(7)
     void survivesTheKillOfAllNodes() throws IOException {
-        CLUSTER.killAll();
-        CLUSTER.startAll();
-        nodes.forEach(node -> CLUSTER.assertRuns(node, last, built));
+        cluster.killAll();
+        cluster.startAll();
+        nodes.forEach(node -> cluster.assertRuns(node, last, built));
         jms.awaitProgress();
     }
 
     @Test
     @Order(8)
     void nothingIsLost() throws Exception {
-        CLUSTER.assertNothingLostAndEachOrderBilledOnce();
+        cluster.assertNothingLostAndEachOrderBilledOnce();
         assertThat(jms.failovers().values()).as("reconnections of each client").allMatch(count -> count > 0);
         assertThat(jms.finish().violations()).allMatch(UNANSWERED_SEND.asMatchPredicate());
         eventually()
@@ -204,14 +194,14 @@ class HotUpgradeIT {
                         .isEqualToIgnoringWhitespace("[]"));
     }
 
-    private static void install(ShopContainer node, Kar from, Kar to) {
+    void install(ShopContainer node, Kar from, Kar to) {
         assertThat(node.run("ngrid:release-install " + to.file())).contains("OK: the node runs " + to.version());
-        CLUSTER.assertRuns(node, from, to);
+        cluster.assertRuns(node, from, to);
         jms.awaitProgress();
     }
 
     /** A component that uses a factory is deactivated when that is registered anew. */
-    private static List<List<String>> connectionFactories() {
+    private List<List<String>> connectionFactories() {
         return nodes.stream()
                 .map(node -> eventually()
                         .until(
@@ -224,8 +214,8 @@ class HotUpgradeIT {
                 .toList();
     }
 
-    private static void failsToInstallBrokenReleases(ShopContainer node, Kar next) throws Exception {
-        Path directory = CLUSTER.directory();
+    private void failsToInstallBrokenReleases(ShopContainer node, Kar next) throws Exception {
+        Path directory = cluster.directory();
         List<String> activations = node.journal(Journal.ACTIVATED);
         Map<String, String> bundles = node.bundles();
         Path truncated =
@@ -255,7 +245,7 @@ class HotUpgradeIT {
 
     /** Starts the installation as JConsole does. */
     @SuppressWarnings("BanJNDI") // a fixed address on loopback
-    private static void installByJmx(ShopContainer node, Kar kar) throws IOException {
+    private void installByJmx(ShopContainer node, Kar kar) throws IOException {
         try (JMXConnector connector = JMXConnectorFactory.connect(
                         new JMXServiceURL(node.karaf().jmxUrl()),
                         Map.of(JMXConnector.CREDENTIALS, new String[] {"karaf", "karaf"}));
@@ -280,7 +270,7 @@ class HotUpgradeIT {
     }
 
     /** Replaces the release on two nodes, by JMX and by the command, which transfers the leadership itself. The first node keeps this build. */
-    private static void replaceWithSameApi(Kar from, Kar to) throws IOException {
+    private void replaceWithSameApi(Kar from, Kar to) throws IOException {
         for (ShopContainer node : nodes.subList(1, 3)) {
             List<String> activations = node.journal(Journal.ACTIVATED);
             List<String> failures = node.journal(Journal.FAILED);
@@ -297,7 +287,7 @@ class HotUpgradeIT {
                         .isEqualTo(leads);
             }
             node.releaseHandlers();
-            CLUSTER.assertRuns(node, from, to);
+            cluster.assertRuns(node, from, to);
             assertThat(node.run("feature:list -i --no-format; kar:list"))
                     .contains("ngrid-jakarta-jms")
                     .doesNotContain(from.version() + " ", from.version() + "\t", from.name());

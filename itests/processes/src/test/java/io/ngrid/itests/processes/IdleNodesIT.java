@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The cost of idle nodes, in separate processes. It asserts how often their threads wake up, which a slow machine only lowers,
  * and prints their CPU time.
  */
-@Tag("full")
+@Tag("proof")
 class IdleNodesIT {
     /** A wide margin above ten heartbeats per second to and from two peers, but far below a busy loop. */
     private static final double MAX_TURNS_PER_SECOND = 200;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Files that are half written or have several declarations, in a Karaf that reads and rewrites them. */
-@Tag("slow")
+@Tag("hosts")
 class IncompleteFilesIT {
     private static final String NODE = "io.ngrid.node.cfg";
     private static final String SHOP = "io.ngrid.queue-shop.cfg";

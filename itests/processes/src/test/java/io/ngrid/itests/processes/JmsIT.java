@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The features ngrid-amqp, ngrid-jms and ngrid-jakarta-jms in one stock Karaf, with the examples of docs/jms/karaf.md. */
-@Tag("slow")
+@Tag("jms")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class JmsIT {
     @RegisterExtension
@@ -456,7 +456,6 @@ class JmsIT {
 
     /** Takes a minute: Qpid JMS leaves a thread-local codec in each thread that has sent, and the shell keeps idle threads. */
     @Test
-    @Tag("full")
     @Order(Order.DEFAULT + 4)
     void uninstallingReleasesTheClassLoaders() throws IOException {
         try {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** JMS components fail for lack of a quorum, after a long timeout. LateQuorumIT and ConnectorTest cover the parts in less time. */
-@Tag("full")
+@Tag("jms")
 class JmsLateQuorumIT {
     private static final Duration LONG = Duration.ofMinutes(4);
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Three containers of the distribution, two of which run the example producer and consumer. All get SIGKILL simultaneously, with elements in
  * flight. {@link HotUpgradeIT} does the same to workers and JMS clients.
  */
-@Tag("full")
+@Tag("faults")
 class KarafNodesIT {
     private static final String QUEUE = "orders";
     private static final String TARGET = "(ngrid.queue=" + QUEUE + ")";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Deduplication and ordering keys, while the processes of producers, workers and leaders are killed and frozen. */
-@Tag("slow")
+@Tag("faults")
 class KeysIT {
     private static final int ORDERS_PER_FAULT = 5;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Consumers and their nodes get SIGKILL between receiving an element and acknowledging it. */
-@Tag("slow")
+@Tag("faults")
 class LeasesIT {
     /** Longer than a restart plus the five seconds after an election in which no lease expires [Q8]. */
     private static final int LEASE_MILLIS = 12_000;

@@ -43,27 +43,7 @@ class Level10IT extends ReleasedDataCases {
     }
 
     @Test
-    @Tag("full")
-    @Override
-    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
-        super.releaseOpensTheDirectoryAgainUntilTheLevelRises();
-    }
-
-    @Test
-    @Tag("full")
-    @Override
-    void backupRestoresOffline() throws IOException {
-        super.backupRestoresOffline();
-    }
-
-    @Test
-    @Tag("full")
-    @Override
-    void backupRestoresOnline() throws IOException {
-        super.backupRestoresOnline();
-    }
-
-    @Test
+    @Tag("upgrade")
     void exportImports() throws IOException {
         importCompressedExport();
 

@@ -34,6 +34,7 @@ class Level11IT extends ReleasedDataCases {
     }
 
     @Test
+    @Tag("upgrade")
     void exportImports() throws IOException {
         importCompressedExport();
 

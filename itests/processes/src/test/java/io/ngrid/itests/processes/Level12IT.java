@@ -40,6 +40,7 @@ class Level12IT extends ReleasedDataCases {
     }
 
     @Test
+    @Tag("upgrade")
     void exportImports() throws IOException {
         importCompressedExport();
 

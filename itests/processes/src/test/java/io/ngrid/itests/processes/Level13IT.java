@@ -65,7 +65,7 @@ class Level13IT extends ReleasedDataCases {
 
     /** A restore omits the damaged elements, so no other element waits for them. */
     @Test
-    @Tag("slow")
+    @Tag("upgrade")
     void backupWithGapsRestoresOffline() throws IOException {
         Path backup = one.directory().resolve("backup");
         PackedDirectory.unpack(LEVEL_13.fixture("damaged/backup.zip"), backup);
@@ -86,7 +86,7 @@ class Level13IT extends ReleasedDataCases {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("upgrade")
     void exportImports() throws IOException {
         importCompressedExport();
 

@@ -31,15 +31,9 @@ class Level5IT extends ReleasedDataCases {
         assertTimers(replay.last());
     }
 
-    @Test
-    @Tag("full")
-    @Override
-    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
-        super.releaseOpensTheDirectoryAgainUntilTheLevelRises();
-    }
-
     /** An export of this release has no delivery state, so every element arrives ready. */
     @Test
+    @Tag("upgrade")
     void exportImports() throws IOException {
         start(CURRENT)
                 .query("import "

@@ -31,21 +31,7 @@ class Level9IT extends ReleasedDataCases {
     }
 
     @Test
-    @Tag("full")
-    @Override
-    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
-        super.releaseOpensTheDirectoryAgainUntilTheLevelRises();
-    }
-
-    @Test
-    @Tag("full")
-    @Override
-    void backupRestoresOffline() throws IOException {
-        super.backupRestoresOffline();
-    }
-
-    @Test
-    @Tag("full")
+    @Tag("upgrade")
     void exportImports() throws IOException {
         importCompressedExport();
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Locks and singletons in processes that are killed and suspended. The election timeout is the default. */
-@Tag("slow")
+@Tag("faults")
 class LocksIT {
     private static final String FENCE = "fence 3000";
 

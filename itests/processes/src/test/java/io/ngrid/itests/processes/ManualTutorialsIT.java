@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows each tutorial as its reader does. {@link TutorialBlock} describes the format of the pages. */
-@Tag("slow")
+@Tag("manual")
 class ManualTutorialsIT {
     @ParameterizedTest
     @MethodSource("io.ngrid.itests.processes.TutorialBlock#pages")

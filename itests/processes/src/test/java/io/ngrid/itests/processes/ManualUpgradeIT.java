@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Manual upgrades that deviate from the manual. {@link HotUpgradeIT} has the documented command. */
-@Tag("full")
+@Tag("upgrade")
 class ManualUpgradeIT {
     @RegisterExtension
     final KarafNodes karafs = new KarafNodes();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * with the leader killed halfway. The load on a node stops before that node is stopped, killed or removed. No other
  * call may fail; calls may only pause during a failover.
  */
-@Tag("slow")
+@Tag("faults")
 class MembersIT {
 
     /** Rejections after which an operator would retry. */

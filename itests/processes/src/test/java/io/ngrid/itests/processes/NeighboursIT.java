@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** NGrid and a feature with other versions of its libraries share a stock Karaf. The data was written by ea0598a1. */
-@Tag("slow")
+@Tag("hosts")
 class NeighboursIT {
     /** Maven copies the neighbours' libraries here. */
     private static final Path LIBRARIES = Path.of("target/neighbours").toAbsolutePath();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The versions that nodes show in a cluster of all releases. */
-@Tag("full")
+@Tag("upgrade")
 class NodeVersionsIT {
     @RegisterExtension
     final PlainCluster cluster = new PlainCluster();

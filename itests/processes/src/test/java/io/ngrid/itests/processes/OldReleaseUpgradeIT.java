@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Manual upgrades and downgrades of a {@link ShopCluster} that starts with the configuration files and the data of ea0598a1. */
-@Tag("full")
+@Tag("upgrade")
 class OldReleaseUpgradeIT {
     @RegisterExtension
     static final ShopCluster CLUSTER = new ShopCluster();

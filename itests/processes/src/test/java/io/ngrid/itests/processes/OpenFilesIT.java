@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("faults")
 class OpenFilesIT {
     private static final int QUEUES = Integer.getInteger("ngrid.files.queues", 500);
     private static final int LIMIT = Integer.getInteger("ngrid.files.limit", 400);

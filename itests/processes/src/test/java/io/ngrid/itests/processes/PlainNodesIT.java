@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three plain-Java nodes in separate processes, killed with SIGKILL under load. */
-@Tag("slow")
+@Tag("hosts")
 class PlainNodesIT {
     private static final int THREADS = 4;
 

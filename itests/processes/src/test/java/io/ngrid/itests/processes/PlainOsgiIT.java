@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds and runs the example of docs/java/plain-osgi.md. */
-@Tag("slow")
+@Tag("hosts")
 class PlainOsgiIT {
     private final int[] ports = Ports.free(3);
     private Path project;

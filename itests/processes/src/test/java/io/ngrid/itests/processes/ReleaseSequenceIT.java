@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Installs sequences of releases in a stock Karaf whose operator has stopped bundles and deleted files. */
-@Tag("slow")
+@Tag("upgrade")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class ReleaseSequenceIT {
     private static final List<String> DELETED =
@@ -95,7 +95,6 @@ class ReleaseSequenceIT {
 
     @ParameterizedTest
     @MethodSource("hosts")
-    @Tag("full")
     void otherHostsWithoutAutomaticRefresh(KarafHost host) throws Exception {
         KarafInstance karaf = karafs.stock("node-1", host);
         karaf.edit("org.apache.karaf.features.cfg", Map.of("autoRefresh", "false"));
@@ -116,7 +115,6 @@ class ReleaseSequenceIT {
 
     @ParameterizedTest
     @MethodSource("recentReleases")
-    @Tag("full")
     void aRecentReleaseInstallsThisOneAndBack(Release release) throws Exception {
         Kar last = ReleasedKar.assemble(release, built, karafs.directory());
         start(karafs.stock("node-1"), last);
@@ -133,7 +131,6 @@ class ReleaseSequenceIT {
     }
 
     @Test
-    @Tag("full")
     void returnsFromDefectiveReleases() throws Exception {
         start(karafs.stock("node-1"), built);
         makeChoices();
@@ -148,7 +145,6 @@ class ReleaseSequenceIT {
     }
 
     @Test
-    @Tag("full")
     void continuesAPatchAfterAKill() throws Exception {
         start(karafs.stock("node-1"), built);
         makeChoices();
@@ -180,7 +176,6 @@ class ReleaseSequenceIT {
     }
 
     @Test
-    @Tag("full")
     void itsAdviceWorks() throws Exception {
         start(karafs.stock("node-1"), built);
         Kar patch = NextKar.patch(built, false, karafs.directory());

@@ -40,9 +40,9 @@ abstract class ReleasedDataCases {
         this.release = release;
     }
 
-    /** CI opens the same directory, and checks the same data after it has raised the level. */
+    /** The gate opens the same directory, and checks the same data after it has raised the level. */
     @Test
-    @Tag("full")
+    @Tag("upgrade")
     void directoryKeepsAllDataAtItsLevel() throws IOException {
         one.unpack(release, "killed");
         start(CURRENT);
@@ -52,7 +52,7 @@ abstract class ReleasedDataCases {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("upgrade")
     void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
         one.unpack(release, "killed");
         start(CURRENT);
@@ -88,7 +88,7 @@ abstract class ReleasedDataCases {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("upgrade")
     void backupRestoresOffline() throws IOException {
         NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
         start(CURRENT);
@@ -102,7 +102,7 @@ abstract class ReleasedDataCases {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("upgrade")
     void backupRestoresOnline() throws IOException {
         start(CURRENT).query("restore " + backup());
 

@@ -98,7 +98,7 @@ class RepositoryIT {
                 "ngrid-jms-client",
                 "ngrid-jakarta-jms-client"
             })
-    @Tag("slow") // The default build generates no Javadoc.
+    @Tag("manual") // The default build generates no Javadoc.
     void anArtifactWithPublicClassesHasJavadoc(String artifact) throws IOException {
         assertThat(sibling(jar(artifact), "-javadoc.jar")).exists();
     }
@@ -183,7 +183,7 @@ class RepositoryIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     void aPlainJavaProjectBuildsWithoutWarningsAndRuns(@TempDir Path directory) throws IOException {
         Path project = UserProject.build(
                 Path.of("src/test/resources/plain-project"),
@@ -200,7 +200,7 @@ class RepositoryIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     void theProgramOfThePlainJavaGuideRuns(@TempDir Path directory) throws IOException {
         List<TutorialBlock> blocks = TutorialBlock.parse(Path.of("../../docs/java/plain-java.md"));
         Path source = directory.resolve("source/shop");

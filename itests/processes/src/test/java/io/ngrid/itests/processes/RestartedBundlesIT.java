@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What {@code ngrid:release-install} announces about the user's bundles, and what it then does to them. */
-@Tag("slow")
+@Tag("upgrade")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class RestartedBundlesIT {
     private static final String BLUEPRINT = """
@@ -74,7 +74,6 @@ class RestartedBundlesIT {
     }
 
     @Test
-    @Tag("full")
     void returnsIfABlueprintContainerFails() throws IOException {
         Kar built = start();
         Kar minor = NextKar.withNewApi(built, karafs.directory());

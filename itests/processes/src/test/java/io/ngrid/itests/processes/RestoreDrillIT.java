@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the manual on three stock Karafs: tls.md, scheduled-backups.md, and restore-cluster.md after the loss of all disks. */
-@Tag("full")
+@Tag("faults")
 class RestoreDrillIT {
     private static final Duration LONG = Duration.ofMinutes(5);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Restarts and upgrades a node inside one JVM, whose heap of 192 MiB has no room for many copies of its map. */
-@Tag("slow")
+@Tag("upgrade")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RetainedMemoryIT {
     private static final int MAP_MIB = 40;
@@ -43,7 +43,6 @@ class RetainedMemoryIT {
     }
 
     @Test
-    @Tag("full")
     void tenRestartsAndFiveUpgrades() throws IOException {
         run(10, 5);
     }

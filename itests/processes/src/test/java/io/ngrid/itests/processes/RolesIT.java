@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Karaf enforces each role over SSH, JMX and HTTP. The expectations are written by hand, so that they do not depend on the table from which
  * the access lists are generated.
  */
-@Tag("slow")
+@Tag("manual")
 class RolesIT {
     private static final String COMMAND_ACL = "org.apache.karaf.command.acl.ngrid";
     private static final List<String> USERS = List.of("nobody", "viewer", "manager", "admin");

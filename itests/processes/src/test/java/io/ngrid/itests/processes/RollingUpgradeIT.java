@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrades three nodes from an old release to this build, one at a time and under load. */
-@Tag("slow")
+@Tag("upgrade")
 class RollingUpgradeIT {
     /** It has the highest ID, so leadership is transferred to it as soon as it rejoins. */
     private static final int LEADER = 3;
@@ -36,7 +36,6 @@ class RollingUpgradeIT {
         upgradeAndRollBack(Release.LEVEL_12);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("earlierReleases")
     void noCallFailsDuringUpgradeFromEarlierReleases(Release old) throws IOException {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "ngrid.snapshot.rate", matches = "true")
-@Tag("full")
+@Tag("proof")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class SnapshotRateIT {
 

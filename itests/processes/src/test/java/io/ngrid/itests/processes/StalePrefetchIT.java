@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A worker has prefetched the old element of every ordering key when it loses its leases. Another worker then handles
  * those elements and their successors, so any later start would overwrite a new value with an old one.
  */
-@Tag("slow")
+@Tag("faults")
 class StalePrefetchIT {
     private static final String WITHHELD = "the lease ended before the element could start";
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 
 /** Applications start before the quorum exists, and stop while their workers are busy. One voter is a Karaf, the other runs in this JVM. */
-@Tag("slow")
+@Tag("hosts")
 class StartAndStopIT {
     private static final Duration LONG = Duration.ofMinutes(3);
     private static final int CAPACITY = 10;

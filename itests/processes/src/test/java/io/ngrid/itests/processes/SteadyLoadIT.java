@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A continuous producer and consumer on nodes with a small heap. Pauses of the apply lane are printed. */
-@Tag("full")
+@Tag("proof")
 class SteadyLoadIT {
     private static final long MIB = 1 << 20;
     private static final int ELEMENT_BYTES = 32_000;

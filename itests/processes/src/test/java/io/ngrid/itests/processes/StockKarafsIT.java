@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Three different stock Karafs without access to Maven Central. Each installs NGrid from the KAR, and editing the
  * configuration then joins them into one cluster.
  */
-@Tag("slow")
+@Tag("hosts")
 class StockKarafsIT {
     private static final List<KarafHost> HOSTS =
             List.of(KarafHost.OLDEST, KarafHost.LATEST.onEquinox(), KarafHost.LATEST);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader is suspended with SIGSTOP, as if its machine froze, and later resumed. */
-@Tag("slow")
+@Tag("faults")
 class StoppedLeaderIT {
     private static final long ELECTION_TIMEOUT_MILLIS = Timeouts.SHORT_ELECTION.toMillis();
     private static final double[] TIMEOUTS = {0.5, 1, 2, 5};

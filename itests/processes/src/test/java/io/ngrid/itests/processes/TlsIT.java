@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * A running cluster switches to TLS and then to another certificate authority, under load and without a failed call.
  */
-@Tag("slow")
+@Tag("hosts")
 class TlsIT {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 

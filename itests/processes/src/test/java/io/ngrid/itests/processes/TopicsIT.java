@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Publications and temporary queues, while the processes of publishers, subscribers and leaders are killed. */
-@Tag("slow")
+@Tag("faults")
 class TopicsIT {
     private static final int EVENTS_PER_KILL = 400;
 

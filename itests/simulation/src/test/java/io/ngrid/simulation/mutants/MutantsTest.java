@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulator detects every mutant. To run a single one: {@code -Pfull -Dngrid.mutants=13b -Dtest=MutantsTest}. */
+/** The simulator detects every mutant. To run a single one: {@code itests/bin/test MutantsTest -Dngrid.mutants=13b}. */
 class MutantsTest {
     private static final long SEEDS = 300;
 
@@ -36,7 +36,7 @@ class MutantsTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("proof")
     void everyMutantIsCaught() throws Exception {
         ExecutorService workers =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());

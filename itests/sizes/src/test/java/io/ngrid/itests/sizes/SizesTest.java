@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No call within the documented limits fails, or takes a node out of service. See "Sizes" in {@code docs/internals/testing.md}. */
-@Tag("slow")
+@Tag("faults")
 class SizesTest {
     private static final long SEED = Long.parseLong(System.getProperty("ngrid.sizes.seed", "1"));
     private static final long SECONDS = Long.parseLong(System.getProperty("ngrid.sizes.seconds", "60"));

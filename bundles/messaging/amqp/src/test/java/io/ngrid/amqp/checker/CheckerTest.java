@@ -19,7 +19,7 @@ class CheckerTest extends ClusterFixture {
         checker.verify();
     }
 
-    @Tag("slow")
+    @Tag("jms")
     @ParameterizedTest
     @EnumSource(names = {"NGRID", "STOCK"})
     void aTransactionThatSpansAFailoverKeepsTheRules(Client client) {
@@ -28,7 +28,7 @@ class CheckerTest extends ClusterFixture {
         checker.verify();
     }
 
-    @Tag("slow")
+    @Tag("jms")
     @Test
     void fixedSeedsKeepTheRulesThroughTheOtherFactories() {
         Checker checker = new Checker(cluster, Client.JAVAX, Client.KARAF);
@@ -36,7 +36,7 @@ class CheckerTest extends ClusterFixture {
         checker.verify();
     }
 
-    @Tag("slow")
+    @Tag("jms")
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
@@ -45,8 +45,7 @@ class CheckerTest extends ClusterFixture {
         runFixedSeeds(fault);
     }
 
-    /** CI has the {@link FaultExample}s for these. */
-    @Tag("full")
+    @Tag("jms")
     @ParameterizedTest
     @EnumSource(names = {"NONE", "REPEATED_PAUSES", "LOST_QUORUM"})
     void fixedSeedsKeepTheRulesUnderTheOtherFaults(Fault fault) {

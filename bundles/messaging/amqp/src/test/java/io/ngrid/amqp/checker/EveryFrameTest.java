@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cuts short conversations before and after each of their frames, and lets them fall silent there. */
-@Tag("full")
+@Tag("jms")
 class EveryFrameTest extends ClusterFixture {
     @ParameterizedTest
     @EnumSource(names = {"NGRID", "STOCK"})

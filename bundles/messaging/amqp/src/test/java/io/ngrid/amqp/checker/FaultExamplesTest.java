@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
+@Tag("jms")
 class FaultExamplesTest extends ClusterFixture {
     static Stream<Fault> faults() {
         return Stream.of(FaultExample.values()).map(example -> example.fault).distinct();

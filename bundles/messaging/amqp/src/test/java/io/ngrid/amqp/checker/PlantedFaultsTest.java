@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows that the checker catches a breach of each rule. */
-@Tag("full")
+@Tag("proof")
 class PlantedFaultsTest extends ClusterFixture {
     /** The encodings of two outcomes. */
     private static final String ACCEPTED = "\0S$";

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All cases are nested in one class, so that they share a node even if Maven distributes test classes among several JVMs. */
-@Tag("slow")
+@Tag("jms")
 class JmsContractsTest {
     static SharedNode node;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Client IDs, and what a connection keeps through failures. */
-@Tag("slow")
+@Tag("jms")
 @Timeout(120)
 class ClientIdsTest extends ClientsOnThreeNodes {
     private static DistributedMap<String, String> claims() {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The conventions of ActiveMQ and Artemis. */
-@Tag("slow")
+@Tag("jms")
 @Timeout(120)
 class ConventionsTest extends ClientsOnThreeNodes {
     private static final long HOUR = 3_600_000;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Addresses, roles and temporary destinations, with real clients on three nodes. */
-@Tag("slow")
+@Tag("jms")
 @Timeout(120)
 class DestinationsTest extends ClientsOnThreeNodes {
     @Test

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every operation against every permission, judged by its effect on the cluster and not by the server's answer. */
-@Tag("slow")
+@Tag("jms")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PermissionsTest {
     /** Each is a role. {@code NAME} is the permission to consume from subscriptions and dead-letter queues by their names. */

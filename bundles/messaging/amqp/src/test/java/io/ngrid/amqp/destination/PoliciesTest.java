@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("jms")
 @Timeout(120)
 class PoliciesTest extends ClientsOnThreeNodes {
     private static DistributedQueue<byte[]> queue(String name) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What no client can do to a subscription, whatever its permissions, and what operators learn about the rest. */
-@Tag("slow")
+@Tag("jms")
 @Timeout(120)
 class SubscriptionSafetyTest extends ClientsOnThreeNodes {
     private static long size(String queue) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Subscriptions of Qpid JMS on three nodes. */
-@Tag("slow")
+@Tag("jms")
 @Timeout(120)
 class SubscriptionsTest extends ClientsOnThreeNodes {
     private static List<QueueSettings> subscriptions(String topic) {

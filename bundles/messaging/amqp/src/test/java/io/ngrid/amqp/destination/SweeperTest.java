@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SweeperTest {
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void releasesItsLockWhenTheNodeStopsBeforeTheServer(@TempDir Path directory) throws Exception {
         try (AmqpCluster cluster = AmqpCluster.start(directory, 1)) {
             try (Connection connection = cluster.jms(1, "jms.clientID=billing")) {

@@ -256,7 +256,7 @@ class ConsumingTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aClientThatAcknowledgesLateGetsMoreOfAGroup() throws Exception {
         DistributedQueue<String> queue = queue();
         offerToGroup(queue, "g", numbers(0, 5));
@@ -363,7 +363,7 @@ class ConsumingTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aClientThatStopsReadingHoldsLittle() throws Exception {
         DistributedQueue<String> queue = queue();
         try (FaultProxy proxy = FaultProxy.to(cluster.port(1))) {

@@ -180,7 +180,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aRecordedCommitHoldsAsManyMessagesAsAnyOther() throws Exception {
         DistributedQueue<String> queue = queue();
         Session session = open(Session.SESSION_TRANSACTED, "jms.forceSyncSend=false");
@@ -272,7 +272,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aSubscriberPerMessageMayCloseBeforeItsCommit() throws Exception {
         Session session = open(Session.SESSION_TRANSACTED);
         Topic topic = session.createTopic(name);
@@ -348,7 +348,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void withoutAServerAReceiveKeepsItsTimeoutAndACloseEndsAWaitingSend() throws Exception {
         Cutter network = new Cutter(cluster.server(1).port());
         Connection connection = cluster.ngrid(network.uri() + "?jms.closeTimeout=200");
@@ -375,7 +375,7 @@ class FactoryTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aMessageThatCrashesItsConsumersBecomesADeadLetterAlone() throws Exception {
         DistributedQueue<String> queue = withDeliveries(2);
         queue.addAll(List.of("poison", "a", "b"));

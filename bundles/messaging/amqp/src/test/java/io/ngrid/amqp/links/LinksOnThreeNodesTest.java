@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("jms")
 class LinksOnThreeNodesTest extends LinksFixture {
     private static final Duration LEASE = Duration.ofSeconds(12);
 

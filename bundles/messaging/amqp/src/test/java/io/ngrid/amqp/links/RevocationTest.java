@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** NGrid's factory skips the prefetched messages that an operator has taken away. */
-@Tag("slow")
+@Tag("jms")
 class RevocationTest extends LinksFixture {
     @Override
     AmqpCluster start(Path directory) {

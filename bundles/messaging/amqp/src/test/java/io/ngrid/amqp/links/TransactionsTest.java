@@ -68,7 +68,7 @@ class TransactionsTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aTransactionHoldsTenThousandMessages() throws Exception {
         DistributedQueue<String> queue = queue();
         Session session = transacted();
@@ -89,7 +89,7 @@ class TransactionsTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aClientThatReceivesFarBeyondTheLimitReachesItsCommit() throws Exception {
         DistributedQueue<String> queue = queue();
         int size = 10_100;
@@ -363,7 +363,7 @@ class TransactionsTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void aGroupRecoversFromARollbackAfterWhichItsClientKeepsItsPrefetch() throws Exception {
         DistributedQueue<String> queue = queue(settings -> settings.with(DeliverySettings.UNSET.withMaxDeliveries(0)));
         offerToGroup(queue, "g", numbers(0, 6));
@@ -390,7 +390,7 @@ class TransactionsTest extends LinksFixture {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void messagesThatQpidJmsHasReceivedBeforeItsCoordinatorReturn() throws Exception {
         DistributedQueue<String> queue = queue();
         queue.add("a");

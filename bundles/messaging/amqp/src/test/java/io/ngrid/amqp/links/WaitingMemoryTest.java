@@ -45,7 +45,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits on messages that wait for a full queue. */
-@Tag("slow")
+@Tag("jms")
 @EnabledOnOs(OS.LINUX)
 class WaitingMemoryTest extends LinksFixture {
     private static final int MIB = 1 << 20;

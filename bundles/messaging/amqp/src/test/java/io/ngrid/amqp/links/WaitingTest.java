@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends and consumers that wait on a follower: what they write to the log, and when they continue. */
-@Tag("slow")
+@Tag("jms")
 class WaitingTest extends LinksFixture {
     private static final Duration QUIET = Duration.ofSeconds(2);
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What open connections notice when roles, users or the realm change. */
-@Tag("slow")
+@Tag("jms")
 class ChangedAccessTest {
     private final Map<String, Set<String>> users =
             new ConcurrentHashMap<>(Map.of("ann", Set.of("shop"), "bob", Set.of("admin")));

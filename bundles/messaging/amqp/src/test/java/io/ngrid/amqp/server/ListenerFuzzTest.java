@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For a longer run, set {@code ngrid.fuzz.seed} and {@code ngrid.fuzz.cases}. */
-@Tag("slow")
+@Tag("jms")
 class ListenerFuzzTest {
     @Test
     void mutatedConversationsEndInClearRefusalsAndTheNodeStillServes(@TempDir Path directory) throws Exception {

@@ -87,7 +87,7 @@ class PortTest extends ScriptedServer {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void usesPkcs12AndRefusesPlainText() throws Exception {
         start(config -> config.tlsCertificate(stores.resolve("EC")).tlsPasswordFile(stores.resolve("password")));
         assertThat(server().isTls()).isTrue();
@@ -101,7 +101,7 @@ class PortTest extends ScriptedServer {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void followsRenewedPemFilesAndKeepsTheOldPairUntilTheNewOneIsComplete() throws Exception {
         Path certificate = write("certificate.pem", "CERTIFICATE", certificate("EC"));
         Path key = write("key.pem", "PRIVATE KEY", key("EC"));
@@ -148,7 +148,7 @@ class PortTest extends ScriptedServer {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("jms")
     void requiresAClientCertificateIfAuthoritiesAreSet() throws Exception {
         Path trusted = write("trusted.pem", "CERTIFICATE", certificate("RSA"));
         start(config -> config.tlsCertificate(stores.resolve("EC"))

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server as a whole, with real nodes and clients. */
-@Tag("slow")
+@Tag("jms")
 class ServerTest {
     @TempDir
     Path directory;

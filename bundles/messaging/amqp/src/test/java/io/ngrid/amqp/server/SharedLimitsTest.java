@@ -68,7 +68,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Fills each limit in docs/internals/limits.md, and shows that a lock, a worker, a bundle's callbacks and JMS clients
  * on other queues continue. Calls time out only after the test does, so a call that is queued behind the limit fails it.
  */
-@Tag("slow")
+@Tag("jms")
 @Timeout(100)
 class SharedLimitsTest {
     private static final int MIB = 1 << 20;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Prints the apply throughput. It is not asserted, because it depends on the machine. */
-@Tag("full")
+@Tag("proof")
 class ThroughputTest {
     private static final int ENTRIES = 300_000;
     private static final int WINDOW = 64;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disturbs a move of three batches before its second batch. */
-@Tag("slow")
+@Tag("manual")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BulkActionTest {
     private static final List<String> ELEMENTS =

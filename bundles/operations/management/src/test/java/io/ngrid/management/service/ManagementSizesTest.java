@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Large data and long texts fail at most the management call that returns them. */
-@Tag("slow")
+@Tag("faults")
 class ManagementSizesTest {
     private static final Actor ALICE = new Actor("alice", Actor.Channel.JMX);
     private static final int MIB = 1 << 20;

@@ -166,7 +166,7 @@ class MapConditionsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     void aHigherLimitLetsFullMapsGrowAgain() {
         exceedTheLimit();
 
@@ -179,7 +179,7 @@ class MapConditionsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("manual")
     @Observes(findings = "listener-failing")
     void aFailingListenerIsReportedOnEveryNodeUntilItRecoversOrIsClosed() {
         AtomicBoolean broken = new AtomicBoolean(true);

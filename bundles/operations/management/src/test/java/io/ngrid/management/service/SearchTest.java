@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("manual")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SearchTest {
     private static final Actor ALICE = new Actor("alice", Actor.Channel.HTTP);
