@@ -48,5 +48,18 @@
       <artifactId>ngrid-testlog</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The threads of these libraries call the node in BlockedCallersTest. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+      <version>5.2.3</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>3.9.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -25,7 +25,7 @@ import org.osgi.annotation.versioning.ProviderType;
  *       delays an element, and {@link #offer(Object, OperationId)} can be repeated safely.
  *   <li><b>Offer many elements:</b> {@link #offerAll(Collection)}, {@link #offerAll(Collection, OperationId)} and
  *       {@link #offerAll(List, Function)}.
- *   <li><b>Offer without blocking:</b> {@link #offerAsync(Object)}, {@link #offerAsync(Object, OfferOptions)} and
+ *   <li><b>Offer asynchronously:</b> {@link #offerAsync(Object)}, {@link #offerAsync(Object, OfferOptions)} and
  *       {@link #offerAllAsync}.
  *   <li><b>Offer in an atomic step:</b> {@link #offering(Object)}, {@link #offering(Object, Duration)} and
  *       {@link #offering(Object, OfferOptions)}.
@@ -74,7 +74,9 @@ import org.osgi.annotation.versioning.ProviderType;
  * may block or make blocking calls, in which case later completions overtake it. Cancelling the future of an offer
  * stops the wait but not the operation; for polls, see {@link #pollAsync}. Do not modify the arguments of an
  * asynchronous call until its future completes, because an OSGi service defers encoding until a node is available.
- * For the same reason, a service reports an invalid argument other than {@code null} through the future.
+ * For the same reason, a service reports an invalid argument other than {@code null} through the future. Under
+ * overload, an asynchronous call blocks until the node has room for it. The event loops of Netty, Vert.x and Reactor,
+ * and all threads during an outage, block only at 65,536 pending calls or 64 MiB.
  *
  * <p><b>Collection methods.</b> {@code null} elements are rejected with {@link NullPointerException};
  * {@code contains(null)} and {@code remove(null)} return {@code false}. Returned elements are copies. Elements cannot

@@ -509,7 +509,7 @@ final class SimulatedNode {
 
     /** See {@link EventLoopClient.Inbox#backlogLimit}. */
     long backlogLimit() {
-        return Objects.requireNonNull(engine).backlogLimit();
+        return Objects.requireNonNull(engine).backlogLimit().bytes();
     }
 
     /** The source of map change notifications. */

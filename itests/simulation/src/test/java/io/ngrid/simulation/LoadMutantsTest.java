@@ -19,6 +19,7 @@ class LoadMutantsTest {
     private static final String SESSION = "node/client/src/main/java/io/ngrid/node/client/session/";
     private static final String LOOP = "node/server/src/main/java/io/ngrid/node/loop/";
     private static final String LOAD = LoadTest.class.getName() + "#";
+    private static final String CONSUMERS = ConsumerLoadTest.class.getName() + "#";
     private static final String LINK = SlowLinkTest.class.getName() + "#";
 
     private static final List<MutationCase> CASES = List.of(
@@ -67,7 +68,7 @@ class LoadMutantsTest {
                             "205",
                             "admission ignores the drain rate",
                             SESSION + "Backlog.java",
-                            "targetNanos > 0 && hasLeader",
+                            "targetNanos > 0 && inService",
                             "false"),
                     LOAD + "blockedCallersRecoverFromAPause"),
             new MutationCase(
@@ -101,7 +102,31 @@ class LoadMutantsTest {
                             ELECTION + "SuccessorPolicy.java",
                             "strandedReachedBy(voter, live) > 0",
                             "false"),
-                    LOAD + "strandedVoterIsServedAlthoughEveryNodeHasABacklog"));
+                    LOAD + "strandedVoterIsServedAlthoughEveryNodeHasABacklog"),
+            new MutationCase(
+                    Mutant.of(
+                            "210",
+                            "the proxy uses a sixteenth of its windows",
+                            SESSION + "CallWindow.java",
+                            "window.limit() - chargedBytes",
+                            "window.limit() / 16 - chargedBytes"),
+                    LOAD + "aFollowerKeepsADistantLeadersPortBusyWithSmallElements"),
+            new MutationCase(
+                    Mutant.of(
+                            "211",
+                            "small calls wait behind queued receives",
+                            SESSION + "WritePipeline.java",
+                            "write.isOvertakable() ? overtakable : queue",
+                            "queue"),
+                    CONSUMERS + "pollsFailNoSmallCalls"),
+            new MutationCase(
+                    Mutant.of(
+                            "212",
+                            "the size of a receive ignores the queued ones",
+                            SESSION + "WritePipeline.java",
+                            "1 + consumerFlow.roundsFor(overtakable.size())",
+                            "1"),
+                    CONSUMERS + "manyConsumersShareTheLink"));
 
     static List<MutationCase> selected() {
         return MutationCase.selected(CASES);

@@ -2,7 +2,6 @@ package io.ngrid.node;
 
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.NGridConfig;
-import io.ngrid.api.NodeState;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.ScheduledBackups;
@@ -16,6 +15,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.management.ManagementAgent;
 import io.ngrid.node.schedule.MedianClock;
 import io.ngrid.node.schedule.ScheduleStore;
@@ -29,7 +29,6 @@ import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
-import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -147,10 +146,7 @@ final class NodeParts implements ScheduledBackups.Host {
 
     @Override
     public boolean canServe() {
-        NodeStatus status = Objects.requireNonNull(engine.status());
-        // A full disk blocks writes, but consumers must still be able to start and drain the queues.
-        return (status.state() == NodeState.LEADER || status.state() == NodeState.FOLLOWER)
-                && (status.quorums().writesAllowed() || status.quorums().isEnough());
+        return StatusBuilder.canServe(Objects.requireNonNull(engine.status()));
     }
 
     private List<NodeReport> reports() {

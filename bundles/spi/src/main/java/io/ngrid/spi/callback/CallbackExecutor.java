@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * <p>Tasks run one at a time, in order. A watchdog replaces the thread of a task that blocks. It also isolates the caller, which is the
  * thread that made the call: that caller's other tasks are likely to block too, so they move to a second queue, with separate threads and
  * limits, until all of them have returned.
+ *
+ * <p>A queue whose threads are all blocked refuses further calls, unless the node has blocked a caller meanwhile. That caller may hold the lock
+ * that the tasks need, and would have released it earlier otherwise.
  *
  * <p>The watchdog counts samples instead of measuring time, so a pause of the whole JVM does not reorder tasks.
  */
@@ -61,6 +65,8 @@ public final class CallbackExecutor implements AutoCloseable {
     private final Set<CallbackExecutor> children = ConcurrentHashMap.newKeySet();
     private final CallbackLog log = new CallbackLog();
     private final Thread watchdog;
+    private final AtomicInteger blockedCallers = new AtomicInteger();
+    private final Waiters waiters = new Waiters();
 
     // Guarded by this, including the fields of queues and runners.
     private final TaskQueue shared = new TaskQueue();
@@ -120,7 +126,7 @@ public final class CallbackExecutor implements AutoCloseable {
     public void retire() {
         synchronized (this) {
             closed = true;
-            notifyAll();
+            waiters.signalAll();
         }
         threads().forEach(LockSupport::unpark);
     }
@@ -141,31 +147,34 @@ public final class CallbackExecutor implements AutoCloseable {
      * @throws OverloadedException if there is no room, or if all threads that could complete the call are blocked
      */
     public void admit(long timeoutNanos) {
-        if (congested) {
-            awaitRoom(System.nanoTime() + (isCallbackThread() ? 0 : timeoutNanos));
+        if (!congested) {
+            return;
+        }
+        long caller = Thread.currentThread().getId();
+        long deadline = System.nanoTime() + (isCallbackThread() ? 0 : timeoutNanos);
+        if (!Uninterruptibly.until(deadline, nanos -> waiters.await(() -> hasRoom(caller), nanos))) {
+            throw overloaded();
         }
     }
 
-    private synchronized void awaitRoom(long deadline) {
-        long caller = Thread.currentThread().getId();
-        boolean interrupted = false;
-        try {
-            while ((!closed || parent != null) && queueOf(caller).refuses()) { // a retired child stays bounded
-                long left = deadline - System.nanoTime();
-                if (left <= 0 || queueOf(caller).isSuspended()) {
-                    throw overloaded();
-                }
-                try {
-                    TimeUnit.NANOSECONDS.timedWait(this, left);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+    /** Throws if waiting would be in vain. */
+    private synchronized boolean hasRoom(long caller) {
+        if ((closed && parent == null) || !queueOf(caller).refuses()) { // a retired child stays bounded
+            return true;
         }
+        if (queueOf(caller).isSuspended()) {
+            throw overloaded();
+        }
+        return false;
+    }
+
+    /**
+     * Reports that the node's flow control blocks the current thread, or has stopped doing so.
+     *
+     * @param blocked true before the wait, and false after it
+     */
+    public void onCallerBlocked(boolean blocked) {
+        blockedCallers.addAndGet(blocked ? 1 : -1);
     }
 
     /**
@@ -317,7 +326,7 @@ public final class CallbackExecutor implements AutoCloseable {
         boolean now = shared.refuses() || isolated.refuses();
         if (congested || now) {
             congested = now;
-            notifyAll();
+            waiters.signalAll();
         }
     }
 
@@ -335,6 +344,9 @@ public final class CallbackExecutor implements AutoCloseable {
         boolean previousBlocked;
         boolean suspensionLogged;
 
+        /** Whether the node has blocked a caller since the tasks began to block, and before they had taken all threads. */
+        boolean callerWasBlocked;
+
         boolean isBusy() {
             return !tasks.isEmpty() || (active != null && active.current != null);
         }
@@ -348,7 +360,7 @@ public final class CallbackExecutor implements AutoCloseable {
         }
 
         boolean refuses() {
-            return isFull() || isSuspended();
+            return isFull() || (isSuspended() && !callerWasBlocked);
         }
 
         /** Returns the thread to unpark, if any. */
@@ -380,6 +392,10 @@ public final class CallbackExecutor implements AutoCloseable {
         void inspect(List<Runnable> reports) {
             if (isBusy()) {
                 lastBusySample = sample;
+            }
+            if (!isSuspended()) {
+                boolean hasReplaced = runners.size() > (active == null ? 0 : 1);
+                callerWasBlocked = blockedCallers.get() > 0 || (callerWasBlocked && hasReplaced);
             }
             Runner runner = active;
             Task task = runner == null ? null : runner.current;
@@ -417,7 +433,7 @@ public final class CallbackExecutor implements AutoCloseable {
                             "callback_blocked",
                             runner,
                             "a completion or codec blocks, and later completions overtake it; move the work to your own executor"));
-            if (isSuspended() && !suspensionLogged) {
+            if (isSuspended() && !callerWasBlocked && !suspensionLogged) {
                 suspensionLogged = true;
                 reports.add(() -> LOG.error(
                         "event=callbacks_suspended {} threads {} are blocked; asynchronous calls of {} are refused until one returns",

@@ -189,7 +189,8 @@ public final class ClusterCalls {
     public WriteResult write(Action action, long nanos) {
         checkNotCallbackThread(client);
         return awaitUninterruptibly(
-                start(blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining))), nanos);
+                start(blocking(client, action.bytes(), nanos, remaining -> client.writeBlocking(action, remaining))),
+                nanos);
     }
 
     /**
@@ -367,7 +368,13 @@ public final class ClusterCalls {
     /** Blocks for a poll, receive or offer that waits up to {@code waitNanos} for an element or for free capacity [S5]. */
     public WriteResult writeWaiting(Action action, long waitNanos) throws InterruptedException {
         return awaitInterruptibly(
-                blocking(client, action.bytes(), timeoutNanos, remaining -> sendWaiting(action, waitNanos, remaining)),
+                blocking(
+                        client,
+                        action.bytes(),
+                        timeoutNanos,
+                        remaining -> waitNanos > 0
+                                ? sendWaiting(action, waitNanos, remaining)
+                                : client.writeBlocking(action, remaining)),
                 waitNanos);
     }
 

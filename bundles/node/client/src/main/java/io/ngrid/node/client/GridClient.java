@@ -55,12 +55,23 @@ public interface GridClient {
         return write(action, timeoutNanos);
     }
 
+    /** Like {@link #write}, for a caller that blocks until it has the result. Later calls may overtake such a poll or receive [R8]. */
+    default CompletableFuture<WriteResult> writeBlocking(Action action, long timeoutNanos) {
+        return write(action, timeoutNanos);
+    }
+
     /** Sends the writes that wait for the next call. */
     default void flush() {}
 
-    /** The bytes of pending calls from which the current thread would be blocked, or {@link Long#MAX_VALUE} [R8]. */
-    default long backlogLimit() {
-        return Long.MAX_VALUE;
+    /**
+     * Blocks the current thread if it would be blocked behind this many bytes of pending calls [R8]. The wait also ends when the node
+     * loses its leader or quorum.
+     *
+     * @param sent completes when those calls no longer wait
+     * @return false if the thread was not blocked, or its wait has timed out
+     */
+    default boolean awaitBacklog(long bytes, CompletableFuture<?> sent, long timeoutNanos) throws InterruptedException {
+        return false;
     }
 
     /** Whether a few small calls would be admitted without waiting [R7]. */

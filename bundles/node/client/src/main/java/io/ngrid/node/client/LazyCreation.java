@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -52,7 +51,10 @@ final class LazyCreation {
     private final Queue<Operation<?, ?>> queued = new LinkedList<>();
 
     private long queuedBytes;
-    private boolean proposed;
+
+    /** Completes when the creation has failed, or its queued operations are sent. Null while there is no such creation. */
+    private @Nullable CompletableFuture<Boolean> attempt;
+
     private volatile boolean created;
     private volatile long checkedIndex;
     private volatile int reportedKeyLevel = GridClient.UNKNOWN;
@@ -109,18 +111,24 @@ final class LazyCreation {
      *
      * @return whether the creation has succeeded meanwhile
      */
-    private synchronized boolean awaitIfBacklogged() {
+    private boolean awaitIfBacklogged() {
         long deadline = System.nanoTime() + timeoutNanos;
         try {
-            while (proposed
-                    && queuedBytes + queued.size() * Request.OVERHEAD_BYTES >= client.backlogLimit()
-                    && deadline - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            while (true) {
+                CompletableFuture<Boolean> pending;
+                long bytes;
+                synchronized (this) {
+                    pending = attempt;
+                    bytes = queuedBytes + queued.size() * Request.OVERHEAD_BYTES;
+                }
+                if (pending == null || !client.awaitBacklog(bytes, pending, deadline - System.nanoTime())) {
+                    return created;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return created;
         }
-        return created;
     }
 
     /** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
@@ -130,7 +138,7 @@ final class LazyCreation {
     }
 
     private synchronized boolean isCreatedLocally() {
-        if (!proposed && classes.isRecordedLocally()) {
+        if (attempt == null && classes.isRecordedLocally()) {
             created = true;
         }
         return created;
@@ -150,11 +158,12 @@ final class LazyCreation {
         synchronized (this) {
             alreadyCreated = created;
             full = queued.size() >= MAX_QUEUED || queuedBytes + operation.bytes() > MAX_QUEUED_BYTES;
-            propose = !alreadyCreated && !full && !proposed;
+            propose = !alreadyCreated && !full && attempt == null;
             if (!alreadyCreated && !full) {
-                queued.add(operation);
+                CompletableFuture<Boolean> current = attempt == null ? new CompletableFuture<>() : attempt;
+                queued.add(operation); // the last allocation, so that a failure changes nothing [D5]
                 queuedBytes += operation.bytes();
-                proposed = true;
+                attempt = current;
             }
         }
         if (alreadyCreated) {
@@ -344,9 +353,8 @@ final class LazyCreation {
             synchronized (this) {
                 next = queued.poll();
                 if (next == null) {
-                    proposed = false;
                     created = true; // only now may new operations bypass the queue
-                    notifyAll();
+                    endAttempt();
                     return;
                 }
                 queuedBytes -= next.bytes();
@@ -373,9 +381,16 @@ final class LazyCreation {
             failed.addAll(queued);
             queued.clear();
             queuedBytes = 0;
-            proposed = false;
-            notifyAll();
+            endAttempt();
         }
         OutOfMemory.retry(failAll);
+    }
+
+    private synchronized void endAttempt() {
+        CompletableFuture<Boolean> ended = attempt;
+        attempt = null;
+        if (ended != null) {
+            ended.complete(true);
+        }
     }
 }

@@ -38,7 +38,11 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     /** Null once the operation is answered or has failed. */
     private @Nullable LongFunction<CompletableFuture<R>> request;
 
+    /** Whether a thread is submitting it. That thread then also withdraws or abandons it. */
+    private boolean sending;
+
     private boolean withdrawn;
+    private boolean abandoned;
     private @Nullable CompletableFuture<R> sent;
 
     /**
@@ -93,18 +97,22 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
      * @param onUnknownName runs instead of completing it if the queue or map does not exist; may be null
      */
     void send(@Nullable Runnable onUnknownName) {
-        CompletableFuture<R> call;
+        LongFunction<CompletableFuture<R>> submit;
         synchronized (this) {
-            if (withdrawn || request == null || isDone()) {
+            submit = request;
+            if (withdrawn || submit == null || isDone()) {
                 return;
             }
-            try {
-                call = request.apply(Math.max(1, deadline - System.nanoTime()));
-            } catch (CodecException | NotExecutedException | IllegalArgumentException e) {
-                // The key format of the map, the feature level or the length of a name rules it out.
-                call = CompletableFuture.failedFuture(e);
-            }
-            sent = call;
+            sending = true;
+        }
+        CompletableFuture<R> call = null;
+        try { // outside the monitor, because a virtual thread that waits for admission would otherwise pin its carrier
+            call = submit.apply(Math.max(1, deadline - System.nanoTime()));
+        } catch (CodecException | NotExecutedException | IllegalArgumentException e) {
+            // The key format of the map, the feature level or the length of a name rules it out.
+            call = CompletableFuture.failedFuture(e);
+        } finally {
+            onSent(call);
         }
         if (callbacks != null || loop != null) {
             client.awaited(call); // its result only wakes the executor, so it can bypass the completion lane
@@ -112,6 +120,27 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         while (true) { // it has been sent, so this method must not fail [D5]
             try {
                 call.whenComplete((answer, error) -> onCompleted(answer, error, onUnknownName));
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
+    }
+
+    /** Takes null if the submission has failed. */
+    private void onSent(@Nullable CompletableFuture<R> call) {
+        boolean abandon;
+        synchronized (this) {
+            sending = false;
+            sent = call;
+            if (!withdrawn) {
+                return;
+            }
+            abandon = abandoned;
+        }
+        while (true) { // it may have been sent, so this method must not fail [D5]
+            try {
+                withdraw(call, abandon);
                 return;
             } catch (Error e) {
                 OutOfMemory.backOff(e);
@@ -220,26 +249,34 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
 
     /** See {@link GridClient#withdraw}. */
     public void withdraw() {
-        CompletableFuture<R> call;
-        synchronized (this) {
-            withdrawn = true;
-            call = sent;
-        }
-        if (call == null) {
-            completeExceptionally(new CancellationException("withdrawn before it was sent"));
-        } else {
-            client.withdraw(call);
-        }
+        withdraw(false);
     }
 
     /** The caller will not use the result: withdraws the call if possible; otherwise polled elements become dead letters. At most once. */
     public void abandon() {
-        withdraw();
+        withdraw(true);
+    }
+
+    private void withdraw(boolean abandon) {
         CompletableFuture<R> call;
         synchronized (this) {
+            withdrawn = true;
+            abandoned |= abandon;
+            if (sending) {
+                return;
+            }
             call = sent;
         }
-        if (call != null) {
+        withdraw(call, abandon);
+    }
+
+    private void withdraw(@Nullable CompletableFuture<R> call, boolean abandon) {
+        if (call == null) {
+            completeExceptionally(new CancellationException("withdrawn before it was sent"));
+            return;
+        }
+        client.withdraw(call);
+        if (abandon) {
             client.abandon(call);
         }
     }

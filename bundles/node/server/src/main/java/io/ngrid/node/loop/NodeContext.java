@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
+import io.ngrid.node.client.session.BacklogLimit;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.loop.group.ReplicatedGroup;
@@ -251,9 +252,9 @@ final class NodeContext implements ProxyLink.Host {
     }
 
     /** See {@link ClientProxy#backlogLimit}. Any thread. */
-    long backlogLimit() {
+    BacklogLimit backlogLimit() {
         ProxyLink opened = link;
-        return opened == null ? Long.MAX_VALUE : opened.proxy().backlogLimit();
+        return opened == null ? BacklogLimit.NONE : opened.proxy().backlogLimit();
     }
 
     /** The proxy for local calls. */

@@ -9,6 +9,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ReplicaReader;
+import io.ngrid.node.client.session.BacklogLimit;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.session.PendingCall;
@@ -296,6 +297,8 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         if (node.status.isDue(now, supervisor.state(), group, applied, proxy.pendingCount())) {
             supervisor.publishStatus(now);
         }
+        NodeStatus status = status();
+        proxy.onQuorum(status != null && StatusBuilder.canServe(status));
         return Math.min(next, node.status.deadlineNanos());
     }
 
@@ -323,7 +326,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     }
 
     @Override
-    public long backlogLimit() {
+    public BacklogLimit backlogLimit() {
         return node.backlogLimit();
     }
 

@@ -13,7 +13,13 @@ final class Backlog {
     /** The longest wait that the current window may predict, as a multiple of the target. */
     private static final int MAX_TARGETS = 4;
 
+    final BacklogLimit limit = new BacklogLimit();
+
     private final AdaptiveWindow window;
+
+    /** A backlog that fits into the smallest window is not the cause of a wait, so a lower limit would only fail calls. */
+    private final long minBytes;
+
     private final long targetNanos;
     private long lastLateNanos;
     private boolean congested;
@@ -22,10 +28,10 @@ final class Backlog {
     private long maxBytes = Long.MAX_VALUE;
 
     private long lastIdOfOutage;
-    private volatile long limit = Long.MAX_VALUE;
 
     Backlog(FlowLimits flow) {
         window = AdaptiveWindow.withTarget(INITIAL_BYTES, flow.backlogNanos());
+        minBytes = flow.minWindowBytes();
         targetNanos = flow.backlogNanos();
     }
 
@@ -59,17 +65,11 @@ final class Backlog {
         window.onCompleted(call.weight, call.backlogMark, (long) (lateness * targetNanos));
     }
 
-    /** Without a leader there is no rate, and an application that is starting must not be blocked. */
-    void publish(boolean hasLeader) {
-        long next = targetNanos > 0 && hasLeader
-                ? Math.min(maxBytes, Math.max(window.limit(), congested ? 0 : INITIAL_BYTES))
-                : Long.MAX_VALUE;
-        if (limit != next) {
-            limit = next;
-        }
-    }
-
-    long limit() {
-        return limit;
+    /** Without a leader and a quorum there is no rate, and an application must not be blocked while it starts or during an outage. */
+    void publish(boolean inService) {
+        limit.set(
+                targetNanos > 0 && inService
+                        ? Math.min(maxBytes, Math.max(window.limit(), congested ? minBytes : INITIAL_BYTES))
+                        : Long.MAX_VALUE);
     }
 }

@@ -13,8 +13,12 @@ import io.ngrid.node.state.GatewayClaims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Bounds the pending calls of a node, so that no call is queued behind one that waits for it [R7]. Thread-safe.
@@ -42,10 +46,12 @@ final class CallAdmission {
     /** Polled elements that become dead letters are in memory already, and refusing them would lose their only copy. */
     private final CallLimiter unlimited = new CallLimiter(Integer.MAX_VALUE, Long.MAX_VALUE);
 
-    private final LongSupplier backlogLimit;
+    private final Supplier<BacklogLimit> backlogLimit;
 
     /** A further limit on the other calls, which follows the drain rate. It applies only to threads that may block [R8]. */
     private final CallLimiter paced;
+
+    private final Runnable wakePaced;
 
     /** Shared by the two limiters of the other calls, so that a call contends only once. */
     private final ReentrantLock othersLock = new ReentrantLock();
@@ -54,9 +60,10 @@ final class CallAdmission {
     private final Map<WaitingCalls.Key, Integer> waiting = new HashMap<>();
     private int allWaiting;
 
-    CallAdmission(int maxCalls, long maxBytes, LongSupplier backlogLimit) {
+    CallAdmission(int maxCalls, long maxBytes, Supplier<BacklogLimit> backlogLimit) {
         this.backlogLimit = backlogLimit;
-        paced = new CallLimiter(maxCalls, backlogLimit, true, othersLock);
+        paced = new CallLimiter(maxCalls, this::backlogBytes, true, othersLock);
+        wakePaced = paced::onLimitRaised;
         renewing = new CallLimiter(maxCalls, maxBytes / 4);
         extending = new CallLimiter(maxCalls, maxBytes / 4);
         this.maxCalls = maxCalls;
@@ -80,7 +87,7 @@ final class CallAdmission {
             }
             CallLimiter limiter = call instanceof PendingWrite write ? limiter(write) : others;
             call.inBacklog = limiter == others;
-            if (call.inBacklog && waitNanos != NO_WAIT && backlogLimit.getAsLong() != Long.MAX_VALUE) {
+            if (call.inBacklog && waitNanos != NO_WAIT && backlogBytes() != Long.MAX_VALUE) {
                 acquirePaced(call, waitNanos, interruptible);
             } else {
                 acquire(
@@ -102,19 +109,54 @@ final class CallAdmission {
             throws InterruptedException {
         othersLock.lock();
         try {
-            acquire(paced, call, waitNanos, interruptible);
-            call.paced = true;
+            call.paced = paced.tryAcquire(call.weight);
+            if (!call.paced && !NonBlockingThreads.includeCurrent()) {
+                backlogLimit.get().addListener(wakePaced);
+                acquire(paced, call, waitNanos, interruptible);
+                call.paced = true;
+            }
             acquire(others, call, waitNanos, interruptible);
         } finally {
             othersLock.unlock();
         }
     }
 
+    private long backlogBytes() {
+        return backlogLimit.get().bytes();
+    }
+
+    /** See {@link io.ngrid.node.client.GridClient#awaitBacklog}. */
+    boolean awaitBacklog(long bytes, CompletableFuture<?> sent, long timeoutNanos, PendingCall.Owner owner)
+            throws InterruptedException {
+        BacklogLimit limit = backlogLimit.get();
+        if (bytes < limit.bytes() || NonBlockingThreads.includeCurrent()) {
+            return false;
+        }
+        CountDownLatch ended = new CountDownLatch(1);
+        Runnable end = ended::countDown;
+        owner.onCallerBlocked(true);
+        try {
+            limit.addListener(end);
+            var unused = sent.thenRun(end);
+            return bytes >= limit.bytes() && ended.await(timeoutNanos, TimeUnit.NANOSECONDS);
+        } finally {
+            owner.onCallerBlocked(false);
+            limit.removeListener(end);
+        }
+    }
+
     private static void acquire(CallLimiter limiter, PendingCall<?> call, LongSupplier waitNanos, boolean interruptible)
             throws InterruptedException {
-        if (!limiter.tryAcquire(call.weight)
-                && !limiter.acquire(call.weight, target(call), waitNanos.getAsLong(), interruptible)) {
-            throw new OverloadedException("not executed: too many operations are pending on this node");
+        if (limiter.tryAcquire(call.weight)) {
+            return;
+        }
+        call.owner.onCallerBlocked(true);
+        try {
+            if (!limiter.acquire(call.weight, target(call), waitNanos.getAsLong(), interruptible)) {
+                throw new OverloadedException("not executed: too many operations are pending on this node");
+            }
+        } finally {
+            call.owner.onCallerBlocked(false);
         }
     }
 
@@ -123,7 +165,7 @@ final class CallAdmission {
         return settling.isHalfEmpty()
                 && receiving.isHalfEmpty()
                 && others.isHalfEmpty()
-                && others.bytes() < backlogLimit.getAsLong() / 2;
+                && others.bytes() < backlogBytes() / 2;
     }
 
     /** Returns the capacity of a call that starts to wait. Idempotent. */

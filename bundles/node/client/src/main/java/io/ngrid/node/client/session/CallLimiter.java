@@ -24,7 +24,7 @@ final class CallLimiter {
         this(maxCalls, () -> maxBytes, false, new ReentrantLock());
     }
 
-    /** Blocked threads see a change of the byte limit only when capacity is released. */
+    /** Blocked threads see a change of the byte limit only when capacity is released, or after {@link #onLimitRaised}. */
     CallLimiter(int maxCalls, LongSupplier maxBytes, boolean lastMayExceed, ReentrantLock lock) {
         this.lastMayExceed = lastMayExceed;
         this.lock = lock;
@@ -106,6 +106,15 @@ final class CallLimiter {
             if (calls < 0 || bytes < 0) {
                 throw new IllegalStateException("released more than acquired: calls=" + calls + ", bytes=" + bytes);
             }
+            signalNext();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void onLimitRaised() {
+        lock.lock();
+        try {
             signalNext();
         } finally {
             lock.unlock();

@@ -51,6 +51,11 @@ final class CallWindow {
         return answerBytes;
     }
 
+    /** The round trips that some calls need, if each has the expected answer. */
+    double roundsFor(int calls) {
+        return calls * Math.min(1, (double) answerBytes / window.limit());
+    }
+
     void recordAnswer(long bytes) {
         answerBytes += (bytes - answerBytes) / ANSWER_SMOOTHING;
     }

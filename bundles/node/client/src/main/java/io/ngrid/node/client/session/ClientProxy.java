@@ -73,6 +73,7 @@ public final class ClientProxy {
     private final CallBatcher batcher;
     private final CallCompleter completer;
     private @Nullable String outOfServiceReason;
+    private boolean hasQuorum = true;
     private boolean retired;
     private long now;
     private long lastId;
@@ -189,9 +190,9 @@ public final class ClientProxy {
         return waiting.counts();
     }
 
-    /** The bytes of pending calls from which further callers should be blocked, or {@link Long#MAX_VALUE} [R8]. Any thread. */
-    public long backlogLimit() {
-        return completer.backlog.limit();
+    /** Any thread. */
+    public BacklogLimit backlogLimit() {
+        return completer.backlog.limit;
     }
 
     /** The longest time that an automatic renewal has recently taken or been waiting, or 0. */
@@ -211,7 +212,7 @@ public final class ClientProxy {
     public void onLeaderChange(@Nullable NodeId leader, long epoch, String reason, long nowNanos) {
         now = nowNanos;
         connection.change(leader, reason);
-        completer.backlog.publish(connection.canSend());
+        publishBacklogLimit();
         completer.renewalDelay.onLeaderChange();
         outOfServiceReason = null;
         writes.resendTimer.reset();
@@ -230,6 +231,19 @@ public final class ClientProxy {
         }
         reads.resendAll(writes.window());
         flush();
+    }
+
+    /** Reports whether enough voters are available for writes, which a leader alone does not imply [E5]. Idempotent. */
+    public void onQuorum(boolean available) {
+        if (available && !hasQuorum) {
+            completer.backlog.onOutageEnded(lastId);
+        }
+        hasQuorum = available;
+        publishBacklogLimit();
+    }
+
+    private void publishBacklogLimit() {
+        completer.backlog.publish(connection.canSend() && hasQuorum);
     }
 
     /**
@@ -347,7 +361,7 @@ public final class ClientProxy {
             if (write != null) {
                 write.parts.add(part.from(), part.bodies());
                 completer.onElements(write, now);
-                writes.receiveSizes.onPart(write, part.from() + part.bodies().size(), now);
+                writes.onPart(write, part.from() + part.bodies().size(), now);
             }
         } else if (response instanceof Response.Unreadable unreadable) {
             PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
@@ -597,7 +611,7 @@ public final class ClientProxy {
 
     /** Runs after every event: sends the requests that may be sent, and reports changes of the waiters. */
     private void flush() {
-        completer.backlog.publish(connection.canSend());
+        publishBacklogLimit();
         if (connection.canSend()) {
             writes.tick(now, connection.generation());
             sendQueued();
@@ -638,11 +652,11 @@ public final class ClientProxy {
     }
 
     private void sendOrFail(PendingWrite write) {
-        if (!write.renews && writes.flow.isTooLate(write, now)) {
+        if (!write.renews && writes.flowOf(write).isTooLate(write, now)) {
             completer.failUnsent(write, now);
         } else {
             write.resultBytes = out.previousBytes(write.action);
-            writes.sendFirst(connection.generation(), now);
+            writes.sendFirst(write, connection.generation(), now);
         }
     }
 

@@ -53,8 +53,8 @@ public final class EventLoopClient implements GridClient {
         default void flush() {}
 
         /** See {@link ClientProxy#backlogLimit}. */
-        default long backlogLimit() {
-            return Long.MAX_VALUE;
+        default BacklogLimit backlogLimit() {
+            return BacklogLimit.NONE;
         }
 
         /** See {@link GridClient#state}. */
@@ -97,6 +97,13 @@ public final class EventLoopClient implements GridClient {
         @Override
         public void onWaiting(PendingCall<?> call) {
             admission.onWaiting(call);
+        }
+
+        @Override
+        public void onCallerBlocked(boolean blocked) {
+            if (callbacks != null) {
+                callbacks.onCallerBlocked(blocked);
+            }
         }
 
         @Override
@@ -213,11 +220,22 @@ public final class EventLoopClient implements GridClient {
 
     @Override
     public CompletableFuture<WriteResult> write(Action action, long timeoutNanos) {
+        return write(action, timeoutNanos, false);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> writeBlocking(Action action, long timeoutNanos) {
+        return write(action, timeoutNanos, true);
+    }
+
+    private CompletableFuture<WriteResult> write(Action action, long timeoutNanos, boolean blocksCaller) {
         String refusal = DeadLetterNames.refusal(action);
         if (refusal != null) {
             return CompletableFuture.failedFuture(new ConfigurationException(refusal));
         }
-        return submit(new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner), false);
+        PendingWrite write = new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner);
+        write.blocksCaller = blocksCaller;
+        return submit(write, false);
     }
 
     @Override
@@ -240,8 +258,8 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
-    public long backlogLimit() {
-        return mustNotBlock() ? Long.MAX_VALUE : inbox.backlogLimit();
+    public boolean awaitBacklog(long bytes, CompletableFuture<?> sent, long timeoutNanos) throws InterruptedException {
+        return !mustNotBlock() && admission.awaitBacklog(bytes, sent, timeoutNanos, owner);
     }
 
     private boolean mustNotBlock() {

@@ -22,6 +22,9 @@ public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits
         /** Called on the event loop when the call starts to wait for an element or for room. */
         default void onWaiting(PendingCall<?> call) {}
 
+        /** Called on the caller's thread before and after it waits for admission. */
+        default void onCallerBlocked(boolean blocked) {}
+
         /** Called on the caller's thread after it has cancelled the future. */
         default void onCancelled(PendingCall<?> call) {}
 

@@ -29,6 +29,9 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     /** Whether it is an automatic renewal, which overtakes other writes [R8]. Set before it is submitted. */
     boolean renews;
 
+    /** Whether its caller makes no further call until it completes. Set before it is submitted. */
+    boolean blocksCaller;
+
     Phase phase = Phase.QUEUED;
     long sequence;
 
@@ -169,6 +172,17 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     boolean waits() {
         return waitNanos > 0;
+    }
+
+    /**
+     * Whether it is a poll or receive on whose position no later call can depend [S1]. One that waits can be executed at any time, and a
+     * gateway starts its receives on several threads.
+     */
+    boolean isOvertakable() {
+        return consumes()
+                && (waits()
+                        || blocksCaller
+                        || (action instanceof DeliveryAction.Leasing receive && receive.forClient()));
     }
 
     /** Whether this is a blocking call, and the result shows that it found no element or no capacity. */

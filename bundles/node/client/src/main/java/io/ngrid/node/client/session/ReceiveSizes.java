@@ -26,8 +26,7 @@ final class ReceiveSizes {
     }
 
     /** Called for each part of a response except the last, so that a receive that times out is measured too. */
-    void onPart(PendingWrite write, int receivedElements, long now) {
-        long nanos = now - write.sentNanos;
+    void onPart(PendingWrite write, int receivedElements, long nanos) {
         if (write.action instanceof DeliveryAction.Receive receive && write.attempts == 1 && nanos > targetNanos) {
             if (limits.size() >= MAX_QUEUES) {
                 limits.clear();

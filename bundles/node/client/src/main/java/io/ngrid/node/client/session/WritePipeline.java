@@ -13,14 +13,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The queued and in-flight writes of a proxy, across its sessions. Assigns sequences, resends, and fills gaps [S1]. A
  * write keeps its sequence until it is settled [S3].
+ *
+ * <p>Polls and receives have a separate window, because their elements travel in the other direction, and a batch can take seconds. While it is
+ * full, other calls overtake those that have no defined position [R8].
  */
 final class WritePipeline {
     private final SizeLimits limits;
     private final Consumer<Request> out;
     private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
+    private final TreeMap<Long, PendingWrite> overtakable = new TreeMap<>();
     final ResendTimer resendTimer = new ResendTimer();
     final CallWindow flow;
-    final ReceiveSizes receiveSizes;
+    private final CallWindow consumerFlow;
+    private final ReceiveSizes receiveSizes;
     private long queuedBytes;
     private UUID session;
     private SequenceWindow window;
@@ -33,6 +38,7 @@ final class WritePipeline {
 
     WritePipeline(UUID session, SizeLimits limits, FlowLimits flowLimits, Consumer<Request> out) {
         this.flow = new CallWindow(flowLimits, limits.windowBytes());
+        this.consumerFlow = new CallWindow(flowLimits, limits.windowBytes());
         this.receiveSizes = new ReceiveSizes(flowLimits.maxWindowNanos());
         this.limits = limits;
         this.window = new SequenceWindow(limits);
@@ -46,6 +52,10 @@ final class WritePipeline {
 
     SequenceWindow window() {
         return window;
+    }
+
+    CallWindow flowOf(PendingWrite write) {
+        return write.consumes() ? consumerFlow : flow;
     }
 
     /** Switches to a new session. Nothing may be in flight; queued writes carry over. */
@@ -64,25 +74,36 @@ final class WritePipeline {
 
     void add(PendingWrite write) {
         write.phase = PendingWrite.Phase.QUEUED;
-        queue.put(write.arrival, write);
+        queueOf(write).put(write.arrival, write);
         queuedBytes += write.bytes();
+    }
+
+    private TreeMap<Long, PendingWrite> queueOf(PendingWrite write) {
+        return write.isOvertakable() ? overtakable : queue;
     }
 
     void clearQueue() {
         queue.clear();
+        overtakable.clear();
         queuedBytes = 0;
     }
 
     int queuedCount() {
-        return queue.size();
+        return queue.size() + overtakable.size();
     }
 
     long queuedBytes() {
         return queuedBytes;
     }
 
+    /** The oldest queued write that no other may overtake. */
     @Nullable
     PendingWrite first() {
+        if (!overtakable.isEmpty()
+                && consumerFlow.room() > 0
+                && (queue.isEmpty() || overtakable.firstKey() < queue.firstKey())) {
+            return overtakable.firstEntry().getValue();
+        }
         return queue.isEmpty() ? null : queue.firstEntry().getValue();
     }
 
@@ -95,21 +116,20 @@ final class WritePipeline {
         boolean probes = window.size() == 0 && first.bytes() <= limits.largeResultBytes();
         return resendCount == 0
                 && window.admits(first)
-                && (flow.room() > abandonedBytes || window.hasReserveFor(first) || probes);
+                && (flowOf(first).room() > abandonedBytes || window.hasReserveFor(first) || probes);
     }
 
-    void sendFirst(long connection, long now) {
-        PendingWrite write = queue.pollFirstEntry().getValue();
-        queuedBytes -= write.bytes();
+    void sendFirst(PendingWrite write, long connection, long now) {
+        dequeue(write);
         window.add(write);
-        flow.charge(write, write.consumes() ? flow.expectedAnswerBytes() : write.resultBytes, now);
+        flowOf(write).charge(write, write.consumes() ? consumerFlow.expectedAnswerBytes() : write.resultBytes, now);
         write.phase = PendingWrite.Phase.IN_FLIGHT;
         write.maxElements = receiveSizes.limit(write);
         send(write, connection);
     }
 
     void dequeue(PendingWrite write) {
-        if (queue.remove(write.arrival) != write) {
+        if (queueOf(write).remove(write.arrival) != write) {
             throw new IllegalStateException("write " + write.id + " is not queued");
         }
         queuedBytes -= write.bytes();
@@ -139,7 +159,7 @@ final class WritePipeline {
 
     private void measure(PendingWrite write, long now) {
         if (write.attempts == 1) {
-            flow.onAnswered(write, now);
+            flowOf(write).onAnswered(write, now);
         }
     }
 
@@ -203,11 +223,18 @@ final class WritePipeline {
         write.needsResend = false;
     }
 
+    /** Records that this many elements of a result have arrived, and that more will follow. */
+    void onPart(PendingWrite write, int elements, long now) {
+        // The last of the queued receives waits for all others, so together they must arrive in time.
+        double rounds = 1 + consumerFlow.roundsFor(overtakable.size());
+        receiveSizes.onPart(write, elements, (long) ((now - write.sentNanos) * rounds));
+    }
+
     /** Settles a write that has a result with these bodies. */
     void onExecuted(PendingWrite write, List<byte[]> bodies, long now) {
         measure(write, now);
         if (write.consumes()) {
-            flow.recordAnswer(Action.totalBytes(bodies));
+            consumerFlow.recordAnswer(Action.totalBytes(bodies));
             receiveSizes.onReceived(write, bodies.size());
         }
         settle(write);
@@ -224,7 +251,7 @@ final class WritePipeline {
     void settle(PendingWrite write) {
         clearResendMark(write);
         window.settle(write);
-        flow.release(write);
+        flowOf(write).release(write);
     }
 
     /** Resends the marked writes if the timer is due. */

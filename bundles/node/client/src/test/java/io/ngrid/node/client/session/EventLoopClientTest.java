@@ -12,7 +12,6 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
-import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
@@ -20,7 +19,6 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.node.state.GridState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,58 +26,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limits on a node's pending calls [R7]. */
 class EventLoopClientTest {
     private static final long SECOND = 1_000_000_000;
     private static final long HOUR = 3_600 * SECOND;
-
-    /** An inbox that records its calls. */
-    private static final class RecordingInbox implements EventLoopClient.Inbox {
-        final List<PendingCall<?>> calls = new ArrayList<>();
-        final List<PendingCall<?>> cancelled = new ArrayList<>();
-        boolean closed;
-        volatile long backlogLimit = Long.MAX_VALUE;
-
-        @Nullable
-        GridState state;
-
-        @Override
-        public synchronized boolean submit(PendingCall<?> call) {
-            calls.add(call);
-            return !closed;
-        }
-
-        @Override
-        public synchronized void cancel(PendingCall<?> call) {
-            cancelled.add(call);
-        }
-
-        @Override
-        public @Nullable GridState state() {
-            return state;
-        }
-
-        @Override
-        public long backlogLimit() {
-            return backlogLimit;
-        }
-
-        synchronized PendingWrite write(int index) {
-            return (PendingWrite) calls.get(index);
-        }
-
-        synchronized int size() {
-            return calls.size();
-        }
-
-        @Override
-        public StateWatch stateWatch() {
-            throw new UnsupportedOperationException("this inbox does not report changes of its state");
-        }
-    }
 
     private static final GridClient.WriteResult OK =
             new GridClient.WriteResult(new io.ngrid.node.command.Result.Flag(true), List.of());
@@ -120,7 +72,7 @@ class EventLoopClientTest {
     @Test
     void backlogLimitBlocksOnlyOrdinaryCallsOfThreadsThatMayBlock() throws InterruptedException {
         EventLoopClient client = limitedClient(100, 1 << 20);
-        inbox.backlogLimit = 1_000;
+        inbox.backlogLimit.set(1_000);
         assertThat(client.write(offer(1_000), HOUR)).isNotDone();
         Thread blocked = new Thread(() -> {
             var unused = client.write(offer(1), HOUR);
@@ -151,7 +103,7 @@ class EventLoopClientTest {
 
     @Test
     void backlogLimitBlocksWhileAQueueIsCreated() throws InterruptedException {
-        inbox.backlogLimit = 1_000;
+        inbox.backlogLimit.set(1_000);
         ClusterCalls calls = new ClusterCalls(
                 limitedClient(100, 1 << 20),
                 new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")),
@@ -167,7 +119,7 @@ class EventLoopClientTest {
         await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
         assertThat(inbox.size()).as("only the creation").isEqualTo(1);
 
-        inbox.backlogLimit = Long.MAX_VALUE;
+        inbox.backlogLimit.set(1 << 20);
         inbox.write(0).succeed(OK);
         caller.join();
         assertThat(inbox.size()).isEqualTo(3);

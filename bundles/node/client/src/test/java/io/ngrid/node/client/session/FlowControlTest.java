@@ -95,7 +95,7 @@ class FlowControlTest {
         script.leader("n2");
         script.executed(1);
 
-        assertThat(script.proxy.backlogLimit()).isEqualTo(MIB);
+        assertThat(script.proxy.backlogLimit().bytes()).isEqualTo(MIB);
     }
 
     @Test
@@ -165,12 +165,63 @@ class FlowControlTest {
     }
 
     @Test
+    void backlogIsNotLimitedWithoutAQuorumAndTheOutageIsNotMeasured() {
+        script.proxy.onQuorum(false);
+        assertThat(script.proxy.backlogLimit().bytes()).isEqualTo(Long.MAX_VALUE);
+        List<PendingWrite> calls = offers(2);
+        calls.forEach(call -> call.inBacklog = true);
+        script.advanceMillis(3_000);
+
+        script.proxy.onQuorum(true);
+        script.executed(1);
+        script.executed(2);
+
+        assertThat(script.proxy.backlogLimit().bytes()).isEqualTo(MIB);
+    }
+
+    @Test
+    void backlogLimitAdmitsTheSmallestWindowHoweverLateCallsAre() {
+        offers(1);
+        PendingWrite late = script.offer("late");
+        late.inBacklog = true;
+        script.advanceMillis(3_000);
+
+        script.executed(1);
+        script.executed(2);
+
+        assertThat(script.proxy.backlogLimit().bytes()).isEqualTo(64 << 10);
+    }
+
+    @Test
+    void callsOvertakeOnlyQueuedPollsThatHaveNoPosition() {
+        List<PendingWrite> waiting =
+                Stream.generate(() -> script.pollWaiting(60_000)).limit(20).toList();
+        PendingWrite offer = script.offer("overtakes");
+        PendingRead read = script.size();
+        PendingWrite poll = script.poll();
+        PendingWrite later = script.offer("follows the poll");
+
+        assertThat(waiting.get(19).isInFlight()).isFalse();
+        assertThat(offer.isInFlight()).isTrue();
+        assertThat(read.sent).isTrue();
+        assertThat(poll.isInFlight()).isFalse();
+        assertThat(later.isInFlight()).isFalse();
+    }
+
+    @Test
+    void pollDoesNotOvertakeOffersThatWaitForTheirWindow() {
+        offers(2);
+
+        assertThat(script.pollWaiting(60_000).isInFlight()).isFalse();
+    }
+
+    @Test
     void backlogIsLimitedOnlyWithALeaderAndAdaptiveBackpressure() {
-        assertThat(script.proxy.backlogLimit()).isEqualTo(MIB);
+        assertThat(script.proxy.backlogLimit().bytes()).isEqualTo(MIB);
 
         script.noLeader("an election is running");
 
-        assertThat(script.proxy.backlogLimit()).isEqualTo(Long.MAX_VALUE);
-        assertThat(connected(false).proxy.backlogLimit()).isEqualTo(Long.MAX_VALUE);
+        assertThat(script.proxy.backlogLimit().bytes()).isEqualTo(Long.MAX_VALUE);
+        assertThat(connected(false).proxy.backlogLimit().bytes()).isEqualTo(Long.MAX_VALUE);
     }
 }

@@ -154,6 +154,13 @@ public final class StatusBuilder {
         return state != NodeState.DEGRADED && state != NodeState.REFUSED;
     }
 
+    /** Whether a node with this status has a leader and a quorum. */
+    public static boolean canServe(NodeStatus status) {
+        // A full disk blocks writes, but consumers must still be able to start and drain the queues.
+        return (status.state() == NodeState.LEADER || status.state() == NodeState.FOLLOWER)
+                && (status.quorums().writesAllowed() || status.quorums().isEnough());
+    }
+
     private static LogPosition logEnd(@Nullable ReplicatedGroup group) {
         return group == null ? LogPosition.ZERO : group.log().last();
     }
