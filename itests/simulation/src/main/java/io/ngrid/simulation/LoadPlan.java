@@ -97,6 +97,12 @@ record LoadPlan(
         return periodNanos() / Math.max(portNanos(elementBytes), diskNanos(elementBytes));
     }
 
+    /** A single follower sends elements that outlast the election timeout one at a time. The leader's port is idle while each arrives. */
+    double usableShare() {
+        boolean oneAtATime = calls == Calls.OFFERS && callingNodes == 1 && portNanos(elementBytes) > ELECTION_TIMEOUT;
+        return oneAtATime ? (nodes - 1.0) / nodes : 1;
+    }
+
     /** The longest delay of a renewal that has reached the leader [R8]. The manual adds the time for one element on its way there. */
     long renewalDelayNanos() {
         return 2 * ELECTION_TIMEOUT + (callers() + 2) * transferNanos(Math.max(elementBytes, 64 << 10));

@@ -88,7 +88,7 @@ final class LoadSimulation {
         long refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0);
         long completed = checkSteadyLoad("before the fault", control, epoch, shortLeases);
         if (plan.factor() * control >= plan.capacity()) {
-            requireUtilization("before the fault", completed, MIN_UTILIZATION);
+            requireUtilization("before the fault", completed, MIN_UTILIZATION * plan.usableShare());
         }
         refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0) - refused;
         // Another node's growing share can shrink a window below the calls that it has already admitted. Small calls
