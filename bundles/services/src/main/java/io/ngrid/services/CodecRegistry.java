@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.CodecFactory;
+import io.ngrid.spi.callback.Waiters;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +34,7 @@ final class CodecRegistry {
     private final Map<Long, Provider> providers = new HashMap<>();
     private final Set<User> users = Collections.newSetFromMap(new WeakHashMap<>());
     private final Set<String> everRegistered = new HashSet<>();
+    private final Waiters waiters = new Waiters();
     private boolean closed;
 
     /** Adds or replaces the provider with a service ID. */
@@ -50,7 +51,7 @@ final class CodecRegistry {
 
     private void changed() {
         users.forEach(User::providersChanged);
-        notifyAll();
+        waiters.signalAll();
     }
 
     /** The user is weakly referenced. */
@@ -79,15 +80,20 @@ final class CodecRegistry {
     }
 
     /** Waits for {@link #selected}. Returns null if the deadline passes or the registry is closed. */
-    synchronized @Nullable Provider await(String name, long deadlineNanos) throws InterruptedException {
+    @Nullable
+    Provider await(String name, long deadlineNanos) throws InterruptedException {
         while (true) {
             Provider provider = selected(name);
             long remaining = deadlineNanos - System.nanoTime();
-            if (provider != null || closed || remaining <= 0) {
+            if (provider != null || isClosed() || remaining <= 0) {
                 return provider;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
+            var unused = waiters.await(() -> selected(name) != null || isClosed(), remaining);
         }
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
     }
 
     synchronized boolean isAvailable(String name) {
@@ -150,6 +156,6 @@ final class CodecRegistry {
     /** Ends all waits. */
     synchronized void close() {
         closed = true;
-        notifyAll();
+        waiters.signalAll();
     }
 }

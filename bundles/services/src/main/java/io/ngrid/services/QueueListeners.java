@@ -7,6 +7,7 @@ import io.ngrid.api.QueueListener;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -45,6 +46,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     /** A tracked listener and its consumer. */
     static final class Running {
         private final QueueListener<Object> listener;
+        private final ReentrantLock lock = new ReentrantLock();
         private volatile @Nullable ListenerSettings settings;
         private volatile @Nullable QueueConsumer consumer;
         private final ListenerReport properties;
@@ -188,7 +190,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         if (running.pending == null) {
             return true; // without the lock, which a topic's consumer may hold for longer
         }
-        synchronized (running) {
+        running.lock.lock();
+        try {
             ListenerSettings settings = running.settings;
             Supplier<QueueConsumer> start = running.pending;
             if (start != null && settings != null && grid.queues().exists(Objects.requireNonNull(settings.queue()))) {
@@ -196,6 +199,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                 running.consumer = start.get();
             }
             return running.pending == null;
+        } finally {
+            running.lock.unlock();
         }
     }
 
@@ -217,7 +222,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
 
     /** Keeps a subscription, and its elements, if only the consumer settings have changed. Returns false otherwise. */
     private static boolean changeConsumer(Running running, ListenerSettings settings) {
-        synchronized (running) {
+        running.lock.lock();
+        try {
             ListenerSettings previous = running.settings;
             if (previous != null
                     && running.consumer instanceof TopicConsumer consumer
@@ -227,6 +233,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                 return true;
             }
             return false;
+        } finally {
+            running.lock.unlock();
         }
     }
 
@@ -241,7 +249,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             if (previous != null) {
                 previous.close();
             }
-            synchronized (running) {
+            running.lock.lock();
+            try {
                 if (running.removed) {
                     return false;
                 }
@@ -251,16 +260,21 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     running.settings = settings;
                     return true;
                 }
+            } finally {
+                running.lock.unlock();
             }
         }
     }
 
     private static void stop(Running running) {
         QueueConsumer consumer;
-        synchronized (running) {
+        running.lock.lock();
+        try {
             running.removed = true;
             running.pending = null;
             consumer = running.consumer;
+        } finally {
+            running.lock.unlock();
         }
         if (consumer != null) {
             consumer.close();

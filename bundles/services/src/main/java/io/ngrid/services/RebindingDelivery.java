@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     private final Delivery<E> received;
     private final CallTarget queue;
     private final CurrentNode nodes;
+    private final ReentrantLock rebinding = new ReentrantLock();
 
     /** The delivery on the latest node that was asked. It knows of the extensions through that node. */
     private volatile Binding<E> binding;
@@ -40,11 +42,16 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @SuppressWarnings("unchecked")
-    private synchronized Delivery<E> boundTo(NGridNode node) {
-        if (binding.node() != node) {
-            binding = new Binding<>(node, ((DistributedQueue<E>) queue.resolve(node)).resume(binding.delivery()));
+    private Delivery<E> boundTo(NGridNode node) {
+        rebinding.lock();
+        try {
+            if (binding.node() != node) {
+                binding = new Binding<>(node, ((DistributedQueue<E>) queue.resolve(node)).resume(binding.delivery()));
+            }
+            return binding.delivery();
+        } finally {
+            rebinding.unlock();
         }
-        return binding.delivery();
     }
 
     /** The delivery on the current node. While there is none, that on the last node still times the lease. */

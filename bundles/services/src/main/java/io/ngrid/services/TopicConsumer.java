@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +42,12 @@ final class TopicConsumer implements QueueConsumer {
     private volatile boolean attempted;
     private volatile @Nullable DistributedQueue<Object> consumed;
 
+    /** Held while a consumer starts, which can wait for a node, so that a close does not miss it. */
+    private final ReentrantLock starting = new ReentrantLock();
+
+    private @Nullable QueueConsumer consumer; // guarded by starting
+
     // Guarded by this.
-    private @Nullable QueueConsumer consumer;
     private boolean late;
     private boolean notifying;
     private boolean closed;
@@ -96,8 +101,13 @@ final class TopicConsumer implements QueueConsumer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        synchronized (this) {
-            late |= consumed == null;
+        starting.lock(); // a consumer that is starting has its subscription already
+        try {
+            synchronized (this) {
+                late |= consumed == null;
+            }
+        } finally {
+            starting.unlock();
         }
     }
 
@@ -192,12 +202,15 @@ final class TopicConsumer implements QueueConsumer {
 
     private void restart(DistributedQueue<Object> queue, ConsumerSettings wanted) {
         closeConsumer();
-        synchronized (this) {
-            if (closed) {
+        starting.lock();
+        try {
+            if (isClosed()) {
                 return;
             }
             consumer = QueueConsumer.start(queue, wanted, listener);
             consumed = queue;
+        } finally {
+            starting.unlock();
         }
         startedWith = wanted;
         LOG.info(
@@ -234,8 +247,11 @@ final class TopicConsumer implements QueueConsumer {
 
     private void closeConsumer() {
         QueueConsumer current;
-        synchronized (this) {
+        starting.lock();
+        try {
             current = consumer;
+        } finally {
+            starting.unlock();
         }
         if (current != null) {
             current.close();

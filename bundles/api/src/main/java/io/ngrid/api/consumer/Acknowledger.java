@@ -2,6 +2,7 @@ package io.ngrid.api.consumer;
 
 import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
 import java.util.ArrayDeque;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ final class Acknowledger<E> {
     private final ArrayDeque<Entry<E>> pending;
 
     private boolean closed;
+
+    /** Created by a waiting caller. A monitor would pin a virtual thread, and a lock can fail on a full heap [D5]. */
+    private @Nullable CountDownLatch idle;
 
     Acknowledger(int capacity, LeaseKeeper<E> leases, DeliverySettler settler) {
         this.capacity = capacity;
@@ -64,15 +68,26 @@ final class Acknowledger<E> {
 
     private synchronized void removeFirst() {
         pending.remove();
-        if (pending.isEmpty()) {
-            notifyAll();
+        if (pending.isEmpty() && idle != null) {
+            idle.countDown();
+            idle = null;
         }
     }
 
-    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
-        while (!pending.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+    void awaitIdle(long deadlineNanos) throws InterruptedException {
+        for (CountDownLatch next = nextIdle();
+                next != null && deadlineNanos - System.nanoTime() > 0;
+                next = nextIdle()) {
+            var unused = next.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** Returns null if nothing is pending. */
+    private synchronized @Nullable CountDownLatch nextIdle() {
+        if (idle == null && !pending.isEmpty()) {
+            idle = new CountDownLatch(1);
+        }
+        return idle;
     }
 
     /** Lets {@link #run} return once the pending acknowledgements have a result. */

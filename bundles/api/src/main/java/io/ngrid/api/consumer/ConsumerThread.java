@@ -2,6 +2,7 @@ package io.ngrid.api.consumer;
 
 import io.ngrid.api.Codec;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ final class ConsumerThread {
     private boolean timed;
     private long startNanos;
     private boolean busy;
+
+    /** Created by a waiting caller. A monitor would pin a virtual thread, and a lock can fail on a full heap [D5]. */
+    private @Nullable CountDownLatch change;
+
     private volatile boolean retired;
     private volatile boolean decoding;
     private long decodedBytes;
@@ -53,14 +58,30 @@ final class ConsumerThread {
     /** A thread is busy from just before a call until the elements of that call are settled or buffered. */
     synchronized void setBusy(boolean value) {
         busy = value;
-        notifyAll();
+        if (change != null) {
+            change.countDown();
+            change = null;
+        }
     }
 
     /** Waits until the thread is idle. Returns immediately for the current thread and for a thread known to be hung. */
-    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
-        while (busy && !retired && thread != Thread.currentThread() && deadlineNanos - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+    void awaitIdle(long deadlineNanos) throws InterruptedException {
+        for (CountDownLatch next = nextChange();
+                next != null && deadlineNanos - System.nanoTime() > 0;
+                next = nextChange()) {
+            var unused = next.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** Returns null if the caller has nothing to wait for. */
+    private synchronized @Nullable CountDownLatch nextChange() {
+        if (!busy || retired || thread == Thread.currentThread()) {
+            return null;
+        }
+        if (change == null) {
+            change = new CountDownLatch(1);
+        }
+        return change;
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class Reopening implements InvocationHandler {
     private final Supplier<NGridNode> current;
     private final EntryOwner entries;
     private final Opener opener;
+    private final ReentrantLock lock = new ReentrantLock();
 
     /** The codec of a topic, which its subscriptions share. */
     private final @Nullable Codec<?> codec;
@@ -45,7 +47,7 @@ final class Reopening implements InvocationHandler {
     /** A map returns the same view each time, because that of its values compares by identity. */
     private final Map<Method, Object> views = new ConcurrentHashMap<>();
 
-    // Guarded by this.
+    // Guarded by lock.
     private @Nullable NGridNode openedOn;
     private @Nullable Object target;
 
@@ -75,8 +77,11 @@ final class Reopening implements InvocationHandler {
         if (handler == null) {
             return handle;
         }
-        synchronized (handler) {
+        handler.lock.lock();
+        try {
             return handler.target;
+        } finally {
+            handler.lock.unlock();
         }
     }
 
@@ -135,12 +140,17 @@ final class Reopening implements InvocationHandler {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private synchronized Object target() throws Throwable {
-        NGridNode node = current.get();
-        if (target == null || node != openedOn) {
-            target = opener.open();
-            openedOn = node;
+    private Object target() throws Throwable {
+        lock.lock();
+        try {
+            NGridNode node = current.get();
+            if (target == null || node != openedOn) {
+                target = opener.open();
+                openedOn = node;
+            }
+            return target;
+        } finally {
+            lock.unlock();
         }
-        return target;
     }
 }

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,7 @@ public final class TestNode implements AutoCloseable {
     private final NGridNode node;
 
     /** JUnit can close the node while the thread of a test that has timed out still restarts it. */
-    private final Object lifecycle = new Object();
+    private final ReentrantLock lifecycle = new ReentrantLock();
 
     private volatile Incarnation current;
     private volatile Duration runTimeout = Duration.ofMinutes(1);
@@ -151,7 +152,8 @@ public final class TestNode implements AutoCloseable {
      * @since 1.9
      */
     public void schedule(Path file) {
-        synchronized (lifecycle) {
+        lifecycle.lock();
+        try {
             MergedDeclarations.in(file).ifPresent(problem -> {
                 throw new ConfigurationException(problem + ". Give each its own file");
             });
@@ -159,6 +161,8 @@ public final class TestNode implements AutoCloseable {
             Runnable declare = () -> open().scheduler().register(definition, file.toString(), false);
             declare.run();
             scheduleFiles.add(declare);
+        } finally {
+            lifecycle.unlock();
         }
     }
 
@@ -190,7 +194,8 @@ public final class TestNode implements AutoCloseable {
      * @since 1.6
      */
     public <T> T connectionFactory(Class<T> type) {
-        synchronized (lifecycle) {
+        lifecycle.lock();
+        try {
             var unused = open();
             try {
                 Constructor<? extends T> factory = Class.forName(
@@ -207,6 +212,8 @@ public final class TestNode implements AutoCloseable {
                                 + (type.getName().startsWith("javax.") ? "" : "jakarta-") + "jms-client",
                         e);
             }
+        } finally {
+            lifecycle.unlock();
         }
     }
 
@@ -248,7 +255,8 @@ public final class TestNode implements AutoCloseable {
      */
     public void restart() {
         requireOutsideListener("restart");
-        synchronized (lifecycle) {
+        lifecycle.lock();
+        try {
             NGridNode old = open().node();
             if (server != null) {
                 server.unbind();
@@ -261,6 +269,8 @@ public final class TestNode implements AutoCloseable {
                 server.bind(current.node());
                 current.awaitOwnersOfTemporaries();
             }
+        } finally {
+            lifecycle.unlock();
         }
     }
 
@@ -339,12 +349,15 @@ public final class TestNode implements AutoCloseable {
     /** Stops the node and discards its data. Idempotent. */
     @Override
     public void close() {
-        synchronized (lifecycle) {
+        lifecycle.lock();
+        try {
             closed = true;
             if (server != null) {
                 server.close();
                 server = null;
             }
+        } finally {
+            lifecycle.unlock();
         }
         held.close();
         current.node().close();

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.apache.qpid.jms.provider.failover.FailoverProvider;
@@ -22,6 +23,10 @@ final class LocalServer {
 
     private final Set<FailoverProvider> providers = new HashSet<>();
     private @Nullable URI address;
+
+    /** Is open exactly while there is an address. */
+    private CountDownLatch running = new CountDownLatch(1);
+
     private String user = "";
     private String password = "";
     private volatile BiPredicate<String, String> passwordCheck = (name, secret) -> true;
@@ -37,13 +42,13 @@ final class LocalServer {
         URI current = URI.create("amqp://" + login.getHost() + ":" + login.getPort());
         address = current;
         providers.forEach(provider -> provider.add(current));
-        notifyAll();
+        running.countDown();
     }
 
-    synchronized void awaitRunning() throws JMSException {
+    void awaitRunning() throws JMSException {
         long deadline = System.nanoTime() + WAIT.toNanos();
         try {
-            while (address == null) {
+            for (CountDownLatch start = nextStart(); start != null; start = nextStart()) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     JMSException absent = new JMSException("NGrid's AMQP server has not started within "
@@ -51,7 +56,7 @@ final class LocalServer {
                     absent.initCause(new NodeClosedException("the AMQP server is not running"));
                     throw absent;
                 }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                var unused = start.await(left, TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -59,11 +64,16 @@ final class LocalServer {
         }
     }
 
+    private synchronized @Nullable CountDownLatch nextStart() {
+        return address == null ? running : null;
+    }
+
     synchronized void stopped() {
         URI previous = address;
         if (previous != null) {
             providers.forEach(provider -> provider.remove(previous));
             address = null;
+            running = new CountDownLatch(1);
         }
     }
 

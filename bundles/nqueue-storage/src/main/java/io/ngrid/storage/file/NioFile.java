@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ final class NioFile implements DiskFile {
     private final OpenFiles openFiles;
     private final OpenFiles.Entry entry;
     private final PresenceCheck presence;
+    private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable Window window;
     private volatile long knownSize;
@@ -145,17 +147,22 @@ final class NioFile implements DiskFile {
         }
     }
 
-    /** Synchronized with {@link #truncateTo} and {@link #close}: the writer and the channel share the file position. */
-    private synchronized void write(byte[] bytes, int from, int count, long position) throws IOException {
-        if (writer == null) {
-            throw new AccessDeniedException(path + " is opened read-only");
-        }
-        checkOpen();
+    /** Shares its lock with {@link #truncateTo} and {@link #close}: the writer and the channel share the file position. */
+    private void write(byte[] bytes, int from, int count, long position) throws IOException {
+        lock.lock();
         try {
-            writer.write(bytes, from, count, position);
-        } catch (IOException e) {
-            sizeChanged = true; // the write may have been partial
-            throw shortages.ofWrite(e, path);
+            if (writer == null) {
+                throw new AccessDeniedException(path + " is opened read-only");
+            }
+            checkOpen();
+            try {
+                writer.write(bytes, from, count, position);
+            } catch (IOException e) {
+                sizeChanged = true; // the write may have been partial
+                throw shortages.ofWrite(e, path);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -215,14 +222,19 @@ final class NioFile implements DiskFile {
         }
     }
 
-    private synchronized void truncateTo(long size) throws IOException {
+    private void truncateTo(long size) throws IOException {
+        lock.lock();
         try {
-            channel.truncate(size);
-        } catch (IOException e) {
-            throw shortages.ofWrite(e, path);
+            try {
+                channel.truncate(size);
+            } catch (IOException e) {
+                throw shortages.ofWrite(e, path);
+            }
+            knownSize = size;
+            sizeChanged = true;
+        } finally {
+            lock.unlock();
         }
-        knownSize = size;
-        sizeChanged = true;
     }
 
     /** Also covers mapped writes, which go to the same page cache. */
@@ -239,10 +251,15 @@ final class NioFile implements DiskFile {
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        openFiles.remove(entry);
-        window = null;
-        closeDescriptors();
+    public void close() throws IOException {
+        lock.lock();
+        try {
+            openFiles.remove(entry);
+            window = null;
+            closeDescriptors();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void closeDescriptors() throws IOException {

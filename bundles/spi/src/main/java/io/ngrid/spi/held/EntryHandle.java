@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +44,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
     /** Only for a handle that resumes after a timeout. */
     private final @Nullable Runnable afterLoss;
 
-    private final Object updates = new Object();
+    private final ReentrantLock updates = new ReentrantLock();
     private final CompletableFuture<Boolean> removed = new CompletableFuture<>();
 
     // Guarded by this.
@@ -261,8 +262,11 @@ final class EntryHandle<V> implements HeldEntry<V> {
     @Override
     public boolean update(V value) {
         Objects.requireNonNull(value, "value");
-        synchronized (updates) {
+        updates.lock();
+        try {
             return isHeld() && write(encoder.apply(value));
+        } finally {
+            updates.unlock();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class RecoveringEntry<V> implements HeldEntry<V> {
     private final EntryOwner owner;
     private final HeldEntries all;
     private final Function<V, byte[]> encoder;
-    private final Object updates = new Object();
+    private final ReentrantLock updates = new ReentrantLock();
 
     // Guarded by this.
     private final List<Runnable> callbacks = new ArrayList<>(0);
@@ -89,8 +90,11 @@ final class RecoveringEntry<V> implements HeldEntry<V> {
     @Override
     public boolean update(V next) {
         Objects.requireNonNull(next, "value");
-        synchronized (updates) {
+        updates.lock();
+        try {
             return !isClosed() && write(encoder.apply(next));
+        } finally {
+            updates.unlock();
         }
     }
 
@@ -198,9 +202,12 @@ final class RecoveringEntry<V> implements HeldEntry<V> {
     /** Completes an update whose outcome is unknown, or which came while the entry was being written again. */
     private void writeLatestValue() {
         try {
-            synchronized (updates) {
+            updates.lock();
+            try {
                 byte[] latest = unwrittenValue();
                 var unused = latest != null && write(latest);
+            } finally {
+                updates.unlock();
             }
         } catch (RuntimeException e) {
             logFailure(e);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ final class PublicPort {
     private final AmqpConfig config;
     private final EventLoops loops;
     private final Realm realm;
+    private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable ServerTls tls;
     private volatile @Nullable Listener listener;
     private volatile @Nullable String problem;
@@ -59,33 +61,39 @@ final class PublicPort {
     }
 
     /** Blocks for files and name resolution. */
-    synchronized void maintain() {
-        if (closed) {
-            return;
-        }
+    void maintain() {
+        lock.lock();
         try {
-            if (tls != null) {
-                tls.loader().refresh();
-            } else if (config.tlsCertificate().isPresent()) {
-                tls = ServerTls.load(config);
+            if (closed) {
+                return;
             }
-            if (listener == null) {
-                Listener opened = Listener.open(resolve(), server, loops, realm, tls);
-                listener = opened;
+            try {
+                if (tls != null) {
+                    tls.loader().refresh();
+                } else if (config.tlsCertificate().isPresent()) {
+                    tls = ServerTls.load(config);
+                }
+                if (listener == null) {
+                    Listener opened = Listener.open(resolve(), server, loops, realm, tls);
+                    listener = opened;
+                    problem = null;
+                    port = opened.address().getPort();
+                    LOG.info("The AMQP server listens on {} {} TLS", endpoint(), tls == null ? "without" : "with");
+                }
                 problem = null;
-                port = opened.address().getPort();
-                LOG.info("The AMQP server listens on {} {} TLS", endpoint(), tls == null ? "without" : "with");
+            } catch (IOException | RuntimeException e) {
+                String text = Printable.message(
+                        listener == null
+                                ? "The AMQP server cannot listen on " + endpoint() + ", and keeps trying: "
+                                        + e.getMessage()
+                                : "The AMQP server keeps its previous certificate: " + e.getMessage());
+                if (!text.equals(problem)) {
+                    LOG.warn("{}", text);
+                }
+                problem = text;
             }
-            problem = null;
-        } catch (IOException | RuntimeException e) {
-            String text = Printable.message(
-                    listener == null
-                            ? "The AMQP server cannot listen on " + endpoint() + ", and keeps trying: " + e.getMessage()
-                            : "The AMQP server keeps its previous certificate: " + e.getMessage());
-            if (!text.equals(problem)) {
-                LOG.warn("{}", text);
-            }
-            problem = text;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -97,11 +105,16 @@ final class PublicPort {
         return new InetSocketAddress(address, config.port());
     }
 
-    synchronized void close() {
-        closed = true;
-        Listener open = listener;
-        if (open != null) {
-            open.close();
+    void close() {
+        lock.lock();
+        try {
+            closed = true;
+            Listener open = listener;
+            if (open != null) {
+                open.close();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 }

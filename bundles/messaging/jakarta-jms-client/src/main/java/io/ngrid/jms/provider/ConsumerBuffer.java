@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerId;
@@ -50,7 +51,7 @@ final class ConsumerBuffer {
     private volatile CompletableFuture<?> handover = CompletableFuture.completedFuture(null);
 
     /** Held while a listener's failure is handled. */
-    private final Object failing = new Object();
+    private final ReentrantLock failing = new ReentrantLock();
 
     private volatile @Nullable AsyncResult stopping;
 
@@ -173,18 +174,22 @@ final class ConsumerBuffer {
 
     /** Returns a message that a listener has left unfinished, and all after it. The result is false for any other message. */
     boolean listenerFailed(Prefetched message) {
-        synchronized (failing) {
+        failing.lock();
+        try {
             boolean isUnfinished = message.equals(inListener);
             if (isUnfinished) {
                 Buffers.reset(List.of(this), ACK_TYPE.MODIFIED_FAILED, () -> {});
             }
             return isUnfinished;
+        } finally {
+            failing.unlock();
         }
     }
 
     /** Returns one of several taken messages as failed, together with the later ones of its group. */
     void failOne(Prefetched message) {
-        synchronized (failing) {
+        failing.lock();
+        try {
             if (message.group() == null) {
                 settle(message, ACK_TYPE.MODIFIED_FAILED);
                 return;
@@ -192,6 +197,8 @@ final class ConsumerBuffer {
             stop();
             giveBack(message::isInGroupOf, ACK_TYPE.MODIFIED_FAILED);
             start();
+        } finally {
+            failing.unlock();
         }
     }
 
@@ -205,11 +212,14 @@ final class ConsumerBuffer {
 
     /** Reports an {@link Error} of a listener that has just ended, because a close could overtake its {@link ListenerWatch}. */
     void afterLastListener() {
-        synchronized (failing) {
+        failing.lock();
+        try {
             if (!Objects.equals(
                     inListener, ListenerWatch.current())) { // a listener may return its own session to a pool
                 beforeDelivery();
             }
+        } finally {
+            failing.unlock();
         }
     }
 

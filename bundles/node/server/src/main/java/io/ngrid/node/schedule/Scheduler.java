@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class Scheduler implements AutoCloseable {
     private final TaskTimer timer;
     private final Map<String, Registration> registered = new ConcurrentSkipListMap<>();
     /** Held while schedules are advanced, which blocks on the cluster. */
-    private final Object running = new Object();
+    private final ReentrantLock running = new ReentrantLock();
 
     private TaskTimer.@Nullable Task tick; // guarded by this
 
@@ -146,7 +147,8 @@ public final class Scheduler implements AutoCloseable {
     /** Offers everything that is due. Returns the next due time in epoch milliseconds, or {@link Long#MAX_VALUE}. */
     public long runDue() {
         long next = Long.MAX_VALUE;
-        synchronized (running) {
+        running.lock();
+        try {
             if (!registered.isEmpty()) {
                 store.catchUp();
                 SharedCommits commits = new SharedCommits(store);
@@ -155,6 +157,8 @@ public final class Scheduler implements AutoCloseable {
                 }
                 commits.flush();
             }
+        } finally {
+            running.unlock();
         }
         return next;
     }
@@ -245,8 +249,11 @@ public final class Scheduler implements AutoCloseable {
         @Override
         public void delete() {
             deleteLater();
-            synchronized (running) {
+            running.lock();
+            try {
                 withdraw();
+            } finally {
+                running.unlock();
             }
         }
 

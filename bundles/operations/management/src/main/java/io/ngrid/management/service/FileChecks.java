@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class FileChecks {
     private record Result(List<String> refusals, List<Doubt> doubts) {}
 
     private final @Nullable Path etc;
+    private final ReentrantLock lock = new ReentrantLock();
     private Map<Path, String> versions = Map.of();
     private volatile Result result = new Result(List.of(), List.of());
 
@@ -44,29 +46,34 @@ final class FileChecks {
     }
 
     /** Reads the files again if one has changed. */
-    synchronized void refresh() {
-        if (etc == null) {
-            return;
-        }
-        Result next = new Result(new ArrayList<>(), new ArrayList<>());
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*")) {
-            Map<Path, String> current = new TreeMap<>();
-            files.forEach(file -> current.put(
-                    file, file.toFile().lastModified() + " " + file.toFile().length()));
-            if (current.equals(versions) && !current.isEmpty()) {
+    void refresh() {
+        lock.lock();
+        try {
+            if (etc == null) {
                 return;
             }
-            for (Path file : current.keySet()) {
-                if (file.toString().endsWith(".cfg")) {
-                    check(file, next);
+            Result next = new Result(new ArrayList<>(), new ArrayList<>());
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*")) {
+                Map<Path, String> current = new TreeMap<>();
+                files.forEach(file -> current.put(
+                        file, file.toFile().lastModified() + " " + file.toFile().length()));
+                if (current.equals(versions) && !current.isEmpty()) {
+                    return;
                 }
+                for (Path file : current.keySet()) {
+                    if (file.toString().endsWith(".cfg")) {
+                        check(file, next);
+                    }
+                }
+                versions = current;
+            } catch (IOException e) {
+                versions = Map.of();
+                next.refusals().add(Printable.message("the files in " + etc + " cannot be checked: " + e));
             }
-            versions = current;
-        } catch (IOException e) {
-            versions = Map.of();
-            next.refusals().add(Printable.message("the files in " + etc + " cannot be checked: " + e));
+            result = next;
+        } finally {
+            lock.unlock();
         }
-        result = next;
     }
 
     /** The files that Karaf does not deliver, as of the last {@link #refresh}. Does not block. */

@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -48,6 +49,7 @@ final class Installations {
 
     private final NodeView view;
     private final @Nullable BundleContext karaf;
+    private final ReentrantLock lock = new ReentrantLock();
 
     /** The context is null outside Karaf. */
     Installations(NodeView view, @Nullable BundleContext karaf) {
@@ -56,32 +58,37 @@ final class Installations {
     }
 
     /** See {@link io.ngrid.spi.admin.ClusterOperations#installRelease}. */
-    synchronized Path start(String file, boolean force, @Nullable String timeout, Actor actor) {
-        Path kar = UserPaths.check(path(file.strip()));
-        long timeoutMillis = timeout == null ? Plan.DEFAULT_TIMEOUT_MILLIS : millis(timeout);
-        BundleContext context = requireKaraf();
-        Bundle installer = context.getBundle(Plan.INSTALLER);
-        if (installer != null && installer.getState() == Bundle.ACTIVE) {
-            throw refused("an installation is running on this node; its progress is in "
-                    + new Progress(Plan.directory(context)).file());
-        }
-        requireAcceptedFiles(context);
-        requireFile(kar);
-        Plan plan = new Plan(Plan.directory(context))
-                .with(Plan.PREVIOUS_VERSION, view.status().version())
-                .with(Plan.TIMEOUT_MILLIS, timeoutMillis)
-                .with(Plan.LOCKED_UNTIL_MILLIS, System.currentTimeMillis() + DistributedLock.MAX_LEASE.toMillis())
-                .with(Plan.USER, actor.user())
-                .with(Plan.CHANNEL, actor.channel().name());
+    Path start(String file, boolean force, @Nullable String timeout, Actor actor) {
+        lock.lock();
         try {
-            return start(context, kar, plan, force);
-        } catch (RuntimeException e) {
-            try {
-                plan.delete();
-            } catch (IOException cleanup) {
-                e.addSuppressed(cleanup);
+            Path kar = UserPaths.check(path(file.strip()));
+            long timeoutMillis = timeout == null ? Plan.DEFAULT_TIMEOUT_MILLIS : millis(timeout);
+            BundleContext context = requireKaraf();
+            Bundle installer = context.getBundle(Plan.INSTALLER);
+            if (installer != null && installer.getState() == Bundle.ACTIVE) {
+                throw refused("an installation is running on this node; its progress is in "
+                        + new Progress(Plan.directory(context)).file());
             }
-            throw e;
+            requireAcceptedFiles(context);
+            requireFile(kar);
+            Plan plan = new Plan(Plan.directory(context))
+                    .with(Plan.PREVIOUS_VERSION, view.status().version())
+                    .with(Plan.TIMEOUT_MILLIS, timeoutMillis)
+                    .with(Plan.LOCKED_UNTIL_MILLIS, System.currentTimeMillis() + DistributedLock.MAX_LEASE.toMillis())
+                    .with(Plan.USER, actor.user())
+                    .with(Plan.CHANNEL, actor.channel().name());
+            try {
+                return start(context, kar, plan, force);
+            } catch (RuntimeException e) {
+                try {
+                    plan.delete();
+                } catch (IOException cleanup) {
+                    e.addSuppressed(cleanup);
+                }
+                throw e;
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -300,19 +307,24 @@ final class Installations {
     }
 
     /** Releases this node's lock if it has no installer, as after bin/karaf clean, or a downgrade to 1.5.0 and a manual upgrade. */
-    synchronized void releaseAbandonedLock() {
-        if (karaf == null
-                || karaf.getBundle(Plan.INSTALLER) != null
-                || !view.status().quorums().writesAllowed()) {
-            return;
-        }
+    void releaseAbandonedLock() {
+        lock.lock();
         try {
-            new InstallationGuard(view)
-                    .holder()
-                    .filter(lock -> lock.node().equals(view.status().node().value()))
-                    .ifPresent(lock -> view.endInstallation(lock.token()));
-        } catch (NGridException e) {
-            // The next call tries again.
+            if (karaf == null
+                    || karaf.getBundle(Plan.INSTALLER) != null
+                    || !view.status().quorums().writesAllowed()) {
+                return;
+            }
+            try {
+                new InstallationGuard(view)
+                        .holder()
+                        .filter(lock -> lock.node().equals(view.status().node().value()))
+                        .ifPresent(lock -> view.endInstallation(lock.token()));
+            } catch (NGridException e) {
+                // The next call tries again.
+            }
+        } finally {
+            lock.unlock();
         }
     }
 

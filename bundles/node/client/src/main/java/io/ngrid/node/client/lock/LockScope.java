@@ -112,14 +112,21 @@ public final class LockScope {
         return List.copyOf(held);
     }
 
-    private synchronized void adopt(RenewedLock lock) {
-        if (locksClosed) {
-            var unused = lock.release();
+    private void adopt(RenewedLock lock) {
+        if (!startUnlessClosed(lock)) {
+            var unused = lock.release(); // outside the monitor, because it can block
             throw closed(lock.name());
+        }
+    }
+
+    private synchronized boolean startUnlessClosed(RenewedLock lock) {
+        if (locksClosed) {
+            return false;
         }
         try {
             held.add(lock);
             lock.start(() -> held.remove(lock));
+            return true;
         } catch (Error e) { // the caller gets no handle, so the lease must expire
             held.remove(lock);
             throw e;

@@ -7,6 +7,8 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.spi.Configuration;
+import io.ngrid.spi.callback.Uninterruptibly;
+import io.ngrid.spi.callback.Waiters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +65,7 @@ public final class MapWatch {
     final UpdateTurns turns = new UpdateTurns();
 
     private final NodeId node;
+    private final Waiters waiters = new Waiters();
 
     // Guarded by this, including the fields of the subscriptions.
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -181,7 +183,7 @@ public final class MapWatch {
             subscriptions.forEach(Subscription::checkCluster);
         }
         subscriptions.forEach(Subscription::signalIfCaughtUpIsDue);
-        notifyAll();
+        waiters.signalAll();
     }
 
     private static UUID clusterOf(GridState state) {
@@ -193,7 +195,7 @@ public final class MapWatch {
     public synchronized void close() {
         closed = true;
         List.copyOf(subscriptions).forEach(Subscription::close);
-        notifyAll();
+        waiters.signalAll();
     }
 
     synchronized GridState latest() {
@@ -205,20 +207,17 @@ public final class MapWatch {
      *
      * @return a state that includes the entry, or null after the timeout
      */
-    public synchronized @Nullable GridState awaitApplied(long index, long timeoutNanos) {
-        long deadline = System.nanoTime() + timeoutNanos;
-        boolean interrupted = false;
-        while (latest.appliedIndex() < index && !closed && deadline - System.nanoTime() > 0) {
-            try {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
+    public @Nullable GridState awaitApplied(long index, long timeoutNanos) {
+        if (!endsWaitFor(index)) {
+            var unused = Uninterruptibly.until(
+                    System.nanoTime() + timeoutNanos, nanos -> waiters.await(() -> endsWaitFor(index), nanos));
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return latest.appliedIndex() < index ? null : latest;
+        GridState state = latest();
+        return state.appliedIndex() < index ? null : state;
+    }
+
+    private synchronized boolean endsWaitFor(long index) {
+        return latest.appliedIndex() >= index || closed;
     }
 
     /**
