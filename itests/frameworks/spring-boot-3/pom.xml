@@ -64,12 +64,17 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compileSourceRoots>
-            <root>${project.basedir}/../src/shop</root>
-            <root>${project.basedir}/../src/spring</root>
-          </compileSourceRoots>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/../src/shop</root>
+                <root>${project.basedir}/../src/spring</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
