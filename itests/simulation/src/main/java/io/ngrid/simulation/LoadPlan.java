@@ -108,8 +108,9 @@ record LoadPlan(
         return 2 * ELECTION_TIMEOUT + (callers() + 2) * transferNanos(Math.max(elementBytes, 64 << 10));
     }
 
+    /** The shortest timeout that the manual allows. */
     long operationTimeoutNanos() {
-        return 2 * renewalDelayNanos();
+        return 2 * (renewalDelayNanos() + transferNanos(Math.max(elementBytes, 64 << 10)));
     }
 
     /** The duration of a measurement, which is so long that one call more or less for each caller hardly changes the rate. */
