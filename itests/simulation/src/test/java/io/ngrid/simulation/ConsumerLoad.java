@@ -39,6 +39,7 @@ final class ConsumerLoad {
     private long pendingCalls;
     private long smallCalls;
     private long consumedBytes;
+    private long slowestSmallCallNanos;
 
     ConsumerLoad() {
         for (int i = 0; i < 3; i++) {
@@ -85,6 +86,8 @@ final class ConsumerLoad {
             var unused = call.whenComplete((result, error) -> {
                 pendingCalls--;
                 smallCalls++;
+                slowestSmallCallNanos =
+                        Math.max(slowestSmallCallNanos, cluster.time().now() - (deadline - TIMEOUT));
                 if (error != null) {
                     smallCallErrors.add(error);
                 }
@@ -111,6 +114,11 @@ final class ConsumerLoad {
         assertThat(smallCallErrors).isEmpty();
         assertThat(smallCalls).isGreaterThan(callers * SECONDS / 5L);
         return this;
+    }
+
+    /** Requires that no small call waits for more than some elements to cross the link. */
+    void assertSmallCallsWaitedForAtMost(int elements) {
+        assertThat(slowestSmallCallNanos).isLessThan(SECOND * elements * ELEMENT_BYTES / PORT);
     }
 
     void assertConsumersUsedTheLink() {

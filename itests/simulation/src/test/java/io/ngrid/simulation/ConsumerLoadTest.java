@@ -39,7 +39,9 @@ class ConsumerLoadTest {
 
     @Test
     void pollsFailNoSmallCalls() {
-        new ConsumerLoad().run(16, 50, client -> client.writeBlocking(new QueueAction.Poll("documents", 50), TIMEOUT));
+        new ConsumerLoad()
+                .run(16, 50, client -> client.writeBlocking(new QueueAction.Poll("documents", 50), TIMEOUT))
+                .assertSmallCallsWaitedForAtMost(3 * 50);
     }
 
     @Test
