@@ -154,6 +154,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the elements in queue order; empty if the queue is empty
      * @throws CodecException if some elements cannot be decoded; they become dead letters, and
      *     {@link CodecException#decoded} returns the others
+     * @throws OverloadedException if the elements are too large for the heap; they have returned to the queue
      */
     List<E> pollBatch(int max);
 
@@ -190,7 +191,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @param target the destination; must not be a handle for this queue
      * @param max the maximum number of elements to transfer
      * @return the number of elements transferred
-     * @throws DrainException if the collection is full or rejects an element; {@link DrainException#elements} returns
+     * @throws DrainException if the collection is full or rejects an element, or if a poll is not executed after earlier
+     *     ones have moved elements; {@link DrainException#elements} returns
      *     the elements that were removed but not added, and all others are in the collection or still in the queue
      * @throws CodecException if some elements cannot be decoded; they become dead letters, and the rest of their batch
      *     is in the collection

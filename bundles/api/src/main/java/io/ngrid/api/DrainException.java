@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>This class extends {@link IllegalStateException}, which a full collection conventionally throws. The cause is the
  * exception thrown by the collection. If the collection is a distributed queue and the cause is an
  * {@link OutcomeUnknownException}, the first of the returned elements may have been added.
+ *
+ * <p>It is also thrown, without elements, if a poll of the drain is not executed after earlier ones have moved elements. The cause is then that
+ * {@link NotExecutedException}, and the message has their number.
  */
 public class DrainException extends IllegalStateException {
     private static final long serialVersionUID = 1L;

@@ -18,6 +18,7 @@ import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.SettingsTable.CodecKeys;
+import io.ngrid.spi.settings.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -267,8 +268,11 @@ abstract class ObjectKind<S> {
 
         @Override
         void create(NGridNode node, TopicSettings settings) {
-            // Preparing a part creates the topic, and publishes nothing. Unlike createTopic, it respects a deletion.
-            var unused = node.topic(stored(settings), Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
+            // Preparing a part checks the feature level. A read creates the topic and, unlike createTopic, respects a
+            // deletion.
+            var unusedPart = node.topic(stored(settings), Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
+            var unused =
+                    node.queue(Topics.asQueue(stored(settings)), Codecs.bytes()).sizeAsLong();
         }
     }
 

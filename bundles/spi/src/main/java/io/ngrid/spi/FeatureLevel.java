@@ -175,8 +175,11 @@ public final class FeatureLevel {
     /** Held entries have a replicated owner, which one action renews. */
     public static final int ENTRY_OWNERS = 13;
 
+    /** A polled batch that is too large for its caller returns to its queue, and the result of a poll has the options of its elements. */
+    public static final int RETURNED_POLLS = 14;
+
     /** The highest level that this version supports. */
-    public static final int LATEST = 13;
+    public static final int LATEST = 14;
 
     private FeatureLevel() {}
 

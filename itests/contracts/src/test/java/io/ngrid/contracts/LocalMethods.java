@@ -27,14 +27,17 @@ final class LocalMethods {
             Api.MAP.signatures("name()"),
             Api.LOCK.signatures("name()"));
 
-    /** They need the cluster only if their node does not know the queue, topic or map yet. */
-    static final Set<String> ON_KNOWN_OBJECTS = union(
+    /** They create parts, whose queue, topic or map is created at the latest when they are used. */
+    static final Set<String> PARTS = union(
             Api.QUEUE.signatures("offering(Object) offering(Object,Duration) offering(Object,OfferOptions)"),
             Api.TOPIC.signatures("publishing(Object,OfferOptions)"),
             Api.MAP.signatures("""
                     putting(Object,Object) putting(Object,Object,Expiry) removing(Object) expecting(Object,long)
-                    adding(Object,long) adding(Object,long,Expiry)
-                    addListener(MapListener) addListener(MapListener,long) addListener(MapListener,MapPosition)"""));
+                    adding(Object,long) adding(Object,long,Expiry)"""));
+
+    /** They need the cluster only if their node does not know the map yet. */
+    static final Set<String> ON_KNOWN_OBJECTS = union(Api.MAP.signatures(
+            "addListener(MapListener) addListener(MapListener,long) addListener(MapListener,MapPosition)"));
 
     /** They always throw {@link UnsupportedOperationException}. */
     static final Set<String> UNSUPPORTED = union(
@@ -43,7 +46,10 @@ final class LocalMethods {
     private LocalMethods() {}
 
     static boolean contains(String signature) {
-        return READS.contains(signature) || OTHERS.contains(signature) || ON_KNOWN_OBJECTS.contains(signature);
+        return READS.contains(signature)
+                || OTHERS.contains(signature)
+                || PARTS.contains(signature)
+                || ON_KNOWN_OBJECTS.contains(signature);
     }
 
     @SafeVarargs

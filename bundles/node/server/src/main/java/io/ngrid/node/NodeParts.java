@@ -15,7 +15,6 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
-import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.management.ManagementAgent;
 import io.ngrid.node.schedule.MedianClock;
 import io.ngrid.node.schedule.ScheduleStore;
@@ -146,7 +145,7 @@ final class NodeParts implements ScheduledBackups.Host {
 
     @Override
     public boolean canServe() {
-        return StatusBuilder.canServe(Objects.requireNonNull(engine.status()));
+        return engine.canServe();
     }
 
     private List<NodeReport> reports() {

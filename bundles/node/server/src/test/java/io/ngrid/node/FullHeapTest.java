@@ -22,12 +22,21 @@ class FullHeapTest {
 
     @Test
     void D5_everythingRecoversAfterHeapWasFull() throws Exception {
+        run(FullHeapProgram.class, "-Xmx64m");
+    }
+
+    @Test
+    void S3_aQueueThatIsLargerThanTheHeapLosesNothing() throws Exception {
+        run(LargeBatchProgram.class, "-Xmx128m");
+    }
+
+    private void run(Class<?> program, String heap) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
+                heap,
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                FullHeapProgram.class.getName(),
+                program.getName(),
                 directory.toString()));
         Arrays.stream(Ports.free(1)).mapToObj(Integer::toString).forEach(command::add);
         Path output = directory.resolve("output.txt");

@@ -9,6 +9,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.api.consumer.EntryLeases.Owner;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class EntryOwner {
     /** The first half of the ID of each of its owners. Zero until it has one, because every service proxy has an instance. */
     private final AtomicLong prefix = new AtomicLong();
 
+    /** The last handle whose map is known to exist. */
+    private volatile WeakReference<@Nullable Object> created = new WeakReference<>(null);
+
     private volatile boolean released;
     private volatile boolean used;
 
@@ -50,6 +54,7 @@ public final class EntryOwner {
      *
      * @param map encodes the values, and must stay usable as long as the handle
      */
+    @SuppressWarnings("ReferenceEquality")
     public <K, V> HeldEntry<V> hold(DistributedMap<K, V> map, K key, V value, Duration lease, LossPolicy policy) {
         Objects.requireNonNull(policy, "policy");
         if (lease.compareTo(DistributedLock.MIN_LEASE) < 0 || lease.compareTo(DistributedLock.MAX_LEASE) > 0) {
@@ -61,6 +66,11 @@ public final class EntryOwner {
                     + "; get the map again");
         }
         Function<V, byte[]> encoder = next -> ((AtomicPart.Put) map.putting(key, next)).value();
+        if (created.get()
+                != map) { // a part that is made without a cluster neither creates its map nor has its final bytes
+            var unused = map.sizeAsLong();
+            created = new WeakReference<>(map);
+        }
         AtomicPart.Put put = (AtomicPart.Put) map.putting(key, value);
         Lease requested = new Lease(put.key(), EntryLeases.ANY_VERSION, lease.toNanos());
         return all.nodes.call(node -> {

@@ -29,18 +29,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Combines several parts into one atomic action, and maps its result back to the parts [Q19]. */
 public final class AtomicSteps {
     private final GridClient client;
     private final long timeoutNanos;
-    private final LevelGate levelGate;
+    private volatile @Nullable Prerequisite levelRead;
 
     public AtomicSteps(GridClient client, long timeoutNanos) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
-        this.levelGate = new LevelGate(client, timeoutNanos);
     }
 
     /**
@@ -50,6 +50,10 @@ public final class AtomicSteps {
      */
     public AtomicResult run(@Nullable OperationId id, List<? extends AtomicPart> parts) {
         SplitParts split = prepare(parts);
+        ProvisionalParts provisional = new ProvisionalParts(parts, client, timeoutNanos);
+        if (!provisional.isEmpty()) {
+            split = split(provisional.resolve());
+        }
         int level = client.level();
         if (level == GridClient.UNKNOWN && needsKnownLevel(split.action(), parts.size())) {
             ClusterCalls.readIndex(client, timeoutNanos);
@@ -61,7 +65,8 @@ public final class AtomicSteps {
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
         AtomicResult result;
         try {
-            result = split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
+            result = split.result(
+                    Failures.expect(Result.Step.class, ClusterCalls.write(client, action, split.names, timeoutNanos)));
         } catch (RuntimeException e) {
             StepOutcomes.failed(parts, e);
             throw e;
@@ -75,8 +80,11 @@ public final class AtomicSteps {
     public CompletableFuture<AtomicResult> runAsync(List<? extends AtomicPart> given) {
         List<AtomicPart> parts = List.copyOf(given);
         SplitParts split = prepare(parts);
+        ProvisionalParts provisional = new ProvisionalParts(parts, client, timeoutNanos);
+        Supplier<CompositeAction.Atomically> step =
+                () -> (provisional.isEmpty() ? split : split(provisional.resolved())).action();
         Operation<GridClient.WriteResult, AtomicResult> operation =
-                operation(split.action(), parts.size(), null, response -> {
+                operation(step, split.action().bytes(), parts.size(), null, response -> {
                     AtomicResult result = split.result(Failures.expect(Result.Step.class, response));
                     StepOutcomes.record(parts, result.status());
                     return result;
@@ -86,7 +94,8 @@ public final class AtomicSteps {
                 StepOutcomes.failed(parts, failure);
             }
         });
-        return start(operation, needsKnownLevel(split.action(), parts.size()));
+        boolean needsLevel = !provisional.isEmpty() || needsKnownLevel(split.action(), parts.size());
+        return start(operation, split.names, provisional::prepare, needsLevel);
     }
 
     /**
@@ -99,7 +108,8 @@ public final class AtomicSteps {
             Map<String, String> codecs,
             List<Mark> marks,
             @Nullable CompletableFuture<GridClient.WriteResult> turn) {
-        CompositeAction.Atomically unmarked = prepare(parts).action();
+        SplitParts split = prepare(parts);
+        CompositeAction.Atomically unmarked = split.action();
         List<Action> steps = new ArrayList<>(unmarked.steps());
         if (client.level() >= FeatureLevel.CONVENTIONS) {
             steps.replaceAll(this::redirectedIfDeadLetter);
@@ -110,7 +120,14 @@ public final class AtomicSteps {
         marks.forEach(mark -> steps.add(new CompositeAction.RecordMark(mark)));
         CompositeAction.Atomically step = new CompositeAction.Atomically(unmarked.conditions(), steps);
         return start(
-                operation(step, parts.size(), turn, response -> StepResults.of(step, response, client.state())),
+                operation(
+                        () -> step,
+                        step.bytes(),
+                        parts.size(),
+                        turn,
+                        response -> StepResults.of(step, response, client.state())),
+                split.names,
+                List::of,
                 needsKnownLevel(step, parts.size()));
     }
 
@@ -126,15 +143,17 @@ public final class AtomicSteps {
     }
 
     private <T> Operation<GridClient.WriteResult, T> operation(
-            CompositeAction.Atomically step,
+            Supplier<CompositeAction.Atomically> finalStep,
+            long bytes,
             int parts,
             @Nullable CompletableFuture<GridClient.WriteResult> turn,
             Function<GridClient.WriteResult, T> mapping) {
         return new Operation<>(
                 client,
-                step.bytes(),
+                bytes,
                 timeoutNanos,
                 remaining -> {
+                    CompositeAction.Atomically step = finalStep.get();
                     int level = client.level();
                     checkLevel(
                             step,
@@ -146,11 +165,29 @@ public final class AtomicSteps {
                 client.callbacks());
     }
 
-    private <T> CompletableFuture<T> start(Operation<GridClient.WriteResult, T> operation, boolean needsLevel) {
+    private <T> CompletableFuture<T> start(
+            Operation<GridClient.WriteResult, T> operation,
+            List<String> names,
+            Supplier<List<Prerequisite>> creations,
+            boolean needsLevel) {
         if (operation.admit()) {
-            levelGate.send(operation, needsLevel);
+            List<Prerequisite> prerequisites = new ArrayList<>(creations.get());
+            if (needsLevel && client.level() == GridClient.UNKNOWN) {
+                prerequisites.add(knownLevel());
+            }
+            client.order().send(client, operation, names, prerequisites, null);
         }
         return operation;
+    }
+
+    /** Steps share a pending read, unless their threads race. */
+    private Prerequisite knownLevel() {
+        Prerequisite read = levelRead;
+        if (read == null || read.isDone()) {
+            read = Prerequisite.knownLevel(client, timeoutNanos);
+            levelRead = read;
+        }
+        return read;
     }
 
     private SplitParts prepare(List<? extends AtomicPart> parts) {
@@ -159,6 +196,10 @@ public final class AtomicSteps {
             throw new IllegalArgumentException(
                     "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);
         }
+        return split(parts);
+    }
+
+    private SplitParts split(List<? extends AtomicPart> parts) {
         SplitParts split = new SplitParts(parts);
         Payloads.checkStep(split.action());
         split.rejectRepeatedKeys();
@@ -206,11 +247,15 @@ public final class AtomicSteps {
         private final List<Action> steps = new ArrayList<>();
         private final List<Integer> stepParts = new ArrayList<>();
 
+        /** The queues, topics and maps that the parts write or expect. */
+        private final List<String> names = new ArrayList<>();
+
         SplitParts(List<? extends AtomicPart> parts) {
             for (int i = 0; i < parts.size(); i++) {
                 if (parts.get(i) instanceof AtomicPart.Expect expect) {
                     conditions.add(new CompositeAction.Condition(expect.map(), expect.key(), expect.version()));
                     conditionParts.add(i);
+                    names.add(expect.map());
                 } else {
                     steps.add(step(parts.get(i)));
                     stepParts.add(i);
@@ -218,18 +263,21 @@ public final class AtomicSteps {
             }
         }
 
-        private static Action step(AtomicPart part) {
+        private Action step(AtomicPart part) {
             if (part instanceof AtomicPart.Ack ack) {
                 DeliveryId id = ack.delivery();
                 return new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
             } else if (part instanceof AtomicPart.Offer offer) {
+                names.add(offer.queue());
                 List<byte[]> bodies = List.of(Envelope.plain(offer.element()));
                 return offer.delay().isZero()
                         ? new QueueAction.Offer(offer.queue(), bodies)
                         : new QueueAction.OfferDelayed(offer.queue(), bodies, DurationLimits.delay(offer.delay()));
             } else if (part instanceof AtomicPart.Put put) {
+                names.add(put.map());
                 return new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
             } else if (part instanceof AtomicPart.OfferWithOptions offer) {
+                names.add(offer.queue());
                 QueueAction.OfferWith action = OptionActions.offer(offer.queue(), offer.element(), offer.options());
                 return offer.options().isDuplicateOmitted() && action.dedupKey() != null
                         ? action.withDuplicateOmitted()
@@ -237,10 +285,12 @@ public final class AtomicSteps {
             } else if (part instanceof AtomicPart.PutWithExpiry expiring) {
                 return OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
             } else if (part instanceof AtomicPart.Add add) {
+                names.add(add.map());
                 return OptionActions.add(add);
             } else if (part instanceof AtomicPart.Holding holding) {
                 return new LockAction.Check(holding.lock(), holding.token());
             } else if (part instanceof AtomicPart.Remove remove) {
+                names.add(remove.map());
                 return new MapAction.Remove(remove.map(), remove.key(), null);
             }
             throw new IllegalStateException("unknown part: " + part);

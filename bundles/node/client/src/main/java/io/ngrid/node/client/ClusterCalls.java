@@ -1,8 +1,10 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.client.GridClient.ReadResult;
 import io.ngrid.node.client.GridClient.WriteResult;
@@ -15,7 +17,10 @@ import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.LoopThread;
+import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,7 +45,11 @@ public final class ClusterCalls {
      */
     private static final long GRACE_NANOS = 5_000_000_000L;
 
+    /** How often a call that waits only while the cluster is available checks that. */
+    private static final long AVAILABILITY_CHECK_NANOS = 100_000_000L;
+
     private final GridClient client;
+    private final ProvisionalParts.Target target;
     private final @Nullable CallbackExecutor callbacks;
     private final LazyCreation creation;
     private final Query sizeQuery;
@@ -48,6 +57,7 @@ public final class ClusterCalls {
 
     public ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
+        this.target = new ProvisionalParts.Target(create, List.of(codecs));
         this.callbacks = client.callbacks();
         this.creation = new LazyCreation(client, create, timeoutNanos, codecs);
         this.sizeQuery = creation.classes.lookup.sizeQuery();
@@ -220,7 +230,7 @@ public final class ClusterCalls {
                 mapping,
                 client.callbacks());
         if (operation.admit()) {
-            operation.send(null);
+            client.order().send(client, operation);
         }
         return operation;
     }
@@ -259,7 +269,7 @@ public final class ClusterCalls {
             GridClient client, Action action, long nanos, boolean withNext, Function<WriteResult, T> mapping) {
         Operation<WriteResult, T> operation =
                 new Operation<>(client, action.bytes(), nanos, sender(client, action, withNext), mapping, null);
-        operation.send(null);
+        client.order().send(client, operation);
         return operation;
     }
 
@@ -287,7 +297,7 @@ public final class ClusterCalls {
     static <T> T call(GridClient client, long bytes, LongFunction<CompletableFuture<T>> request, long nanos) {
         checkNotCallbackThread(client);
         Operation<T, T> operation = blocking(client, bytes, nanos, request);
-        operation.send(null);
+        client.order().send(client, operation);
         return awaitUninterruptibly(operation, nanos);
     }
 
@@ -296,16 +306,97 @@ public final class ClusterCalls {
         creation.classes.checkLocally();
     }
 
-    /** Creates the queue or map if necessary. An atomic step needs this call, because the step itself creates nothing. */
+    /** Creates the queue or map if necessary. */
     public void ensureCreated() {
         if (!creation.classes.isRecordedLocally()) {
             read(sizeQuery);
         }
     }
 
+    /** Starts the creation of the queue or map if one is needed. */
+    List<Prerequisite> prepare() {
+        return creation.prepare();
+    }
+
+    /** Like {@link #keyLevel}, but never blocks, because the creation has succeeded. */
+    int createdKeyLevel() {
+        int level = creation.keyLevel();
+        if (level == GridClient.UNKNOWN) {
+            throw new NotExecutedException("not executed: this node has just joined another cluster; retry the call");
+        }
+        return level;
+    }
+
+    /**
+     * Encodes a key, value or element for a part of a step, which itself creates nothing. The queue or map is created now if the cluster is
+     * available, so that errors are reported early. Otherwise the result is {@linkplain ProvisionalParts provisional}.
+     *
+     * @param encoder takes the feature level
+     */
+    public byte[] encodeForPart(boolean isKey, IntFunction<byte[]> encoder) {
+        boolean created = createIfAvailable();
+        int level = isKey ? creation.keyLevel() : client.level();
+        return created && level != GridClient.UNKNOWN
+                ? encoder.apply(level)
+                : ProvisionalParts.encode(target, isKey, level, encoder);
+    }
+
+    /** Throws only if the cluster rejects the creation, or the node is closed. Preserves the interrupt flag. */
+    private boolean createIfAvailable() {
+        if (creation.classes.isRecordedLocally()) {
+            return true;
+        }
+        if (!client.canServe() || mustNotBlock(client)) {
+            return false;
+        }
+        long deadline = System.nanoTime() + timeoutNanos;
+        for (Prerequisite attempt : prepare()) {
+            while (!attempt.isDone()) {
+                if (!client.canServe() || deadline - System.nanoTime() <= 0) {
+                    return false;
+                }
+                var unused = Uninterruptibly.until(System.nanoTime() + AVAILABILITY_CHECK_NANOS, attempt::await);
+            }
+            Supplier<RuntimeException> failure = attempt.failure();
+            if (failure != null) {
+                RuntimeException error = failure.get();
+                if (error instanceof NoQuorumException || error.getCause() instanceof OutcomeUnknownException) {
+                    return false;
+                }
+                throw error;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Runs a task once the earlier operations of the current thread have been sent or have failed.
+     *
+     * @param task must not block
+     */
+    public static void afterEarlierCalls(GridClient client, Runnable task) {
+        if (client.order().isEmpty()) {
+            task.run();
+            return;
+        }
+        Operation<Boolean, Boolean> marker = new Operation<>(
+                client, 0, 0, remaining -> CompletableFuture.completedFuture(true), Function.identity(), null);
+        var unused = marker.whenComplete((result, error) -> OutOfMemory.retry(task));
+        client.order().send(client, marker);
+    }
+
     /** A blocking write that does not create its queue or map first. */
     public static WriteResult write(GridClient client, Action action, long nanos) {
-        return call(client, action.bytes(), remaining -> client.write(action, remaining), nanos);
+        return write(client, action, List.of(), nanos);
+    }
+
+    /** Like {@link #write(GridClient, Action, long)}, but it also follows the waiting operations of other threads on some queues and maps. */
+    static WriteResult write(GridClient client, Action action, List<String> names, long nanos) {
+        checkNotCallbackThread(client);
+        Operation<WriteResult, WriteResult> operation =
+                blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining));
+        client.order().send(client, operation, names, List.of(), null);
+        return awaitUninterruptibly(operation, nanos);
     }
 
     /**
@@ -317,7 +408,7 @@ public final class ClusterCalls {
     public static Supplier<WriteResult> startWrite(GridClient client, Action action, long nanos, boolean withNext) {
         Operation<WriteResult, WriteResult> operation =
                 blocking(client, action.bytes(), nanos, sender(client, action, withNext));
-        operation.send(null);
+        client.order().send(client, operation);
         return () -> awaitUninterruptibly(operation, nanos);
     }
 
@@ -484,8 +575,13 @@ public final class ClusterCalls {
         }
     }
 
+    /** Whether the current thread is needed to complete calls. */
+    static boolean mustNotBlock(GridClient client) {
+        return client.onCallbackThread() || LoopThread.current() != null;
+    }
+
     private static void checkNotCallbackThread(GridClient client) {
-        if (client.onCallbackThread() || LoopThread.current() != null) {
+        if (mustNotBlock(client)) {
             throw new IllegalStateException(
                     "a blocking call on the callback thread would deadlock: use the asynchronous method");
         }

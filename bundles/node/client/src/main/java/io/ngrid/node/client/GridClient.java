@@ -154,6 +154,12 @@ public interface GridClient {
     /** The clock on which this node times the leases of deliveries. Always returns the same object. */
     LongSupplier leaseClock();
 
+    /** Keeps the operations of this node in call order while some must wait. Always returns the same object. */
+    CallOrder order();
+
+    /** Whether this node knows a leader, and reaches a quorum. */
+    boolean canServe();
+
     /** The warnings that the handles of this node have logged. Always returns the same object. */
     LoggedWarnings warnings();
 

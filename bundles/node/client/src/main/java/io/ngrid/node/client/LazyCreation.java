@@ -12,16 +12,12 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
-import java.util.ArrayList;
-import java.util.LinkedList;
 import java.util.List;
-import java.util.Queue;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -33,27 +29,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates a queue or map lazily: before the first operation on it, unless this node has already applied it, and again
- * if the cluster answers an operation with "unknown name". Operations that arrive meanwhile are queued here, so they
- * keep their order. Also learns the feature level at which the keys of a map are encoded.
+ * if the cluster answers an operation with "unknown name". Operations that arrive meanwhile wait in the
+ * {@link CallOrder}. Also learns the feature level at which the keys of a map are encoded.
  */
 final class LazyCreation {
     private static final Logger LOG = LoggerFactory.getLogger(LazyCreation.class);
-    private static final int MAX_QUEUED = GridClient.MAX_PENDING_CALLS;
-    private static final long MAX_QUEUED_BYTES = GridClient.MAX_PENDING_BYTES;
 
     private final GridClient client;
-    private final Drain drain;
+    private final List<String> names;
     private final Action create;
     final ClassListResolver classes;
     private final long timeoutNanos;
 
-    @SuppressWarnings("JdkObsolete") // an ArrayDeque loses its elements if it cannot grow [D5]
-    private final Queue<Operation<?, ?>> queued = new LinkedList<>();
-
-    private long queuedBytes;
-
-    /** Completes when the creation has failed, or its queued operations are sent. Null while there is no such creation. */
-    private @Nullable CompletableFuture<Boolean> attempt;
+    /** The creation that is in progress. Guarded by this. */
+    private @Nullable Prerequisite attempt;
 
     private volatile boolean created;
     private volatile long checkedIndex;
@@ -63,9 +52,9 @@ final class LazyCreation {
     /** Takes the codec of a queue, or the key and value codecs of a map. */
     LazyCreation(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
-        this.drain = new Drain(client);
         this.create = create;
         this.classes = new ClassListResolver(client, create, codecs);
+        this.names = List.of(classes.lookup.name());
         this.timeoutNanos = timeoutNanos;
         client.selectors().check(create);
     }
@@ -94,41 +83,16 @@ final class LazyCreation {
 
     /** Sends an operation, after the creation if one is needed. */
     void send(Operation<?, ?> operation) {
+        List<Prerequisite> creation = prepare();
+        client.order().send(client, operation, names, creation, creation.isEmpty() ? () -> recreate(operation) : null);
+    }
+
+    /** Starts the creation if one is needed, and returns it. */
+    List<Prerequisite> prepare() {
         if (created && (client.changedIndex() > checkedIndex || classes.conflictsLocally())) {
             revalidate();
         }
-        if (created || isCreatedLocally() || awaitIfBacklogged()) {
-            operation.send(() -> recreate(operation));
-        } else {
-            drain.await();
-            operation.defer();
-            enqueue(operation);
-        }
-    }
-
-    /**
-     * Blocks a caller as the node's admission would, because the queued operations later bypass it [R8]. An interrupt ends the wait.
-     *
-     * @return whether the creation has succeeded meanwhile
-     */
-    private boolean awaitIfBacklogged() {
-        long deadline = System.nanoTime() + timeoutNanos;
-        try {
-            while (true) {
-                CompletableFuture<Boolean> pending;
-                long bytes;
-                synchronized (this) {
-                    pending = attempt;
-                    bytes = queuedBytes + queued.size() * Request.OVERHEAD_BYTES;
-                }
-                if (pending == null || !client.awaitBacklog(bytes, pending, deadline - System.nanoTime())) {
-                    return created;
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return created;
-        }
+        return created || isCreatedLocally() ? List.of() : create();
     }
 
     /** Runs after any queue or map was deleted or had its settings changed, because that object may be this one. */
@@ -148,41 +112,28 @@ final class LazyCreation {
         synchronized (this) {
             created = false;
         }
-        enqueue(operation);
+        client.order().send(client, operation, names, create(), null);
     }
 
-    private void enqueue(Operation<?, ?> operation) {
-        boolean propose;
-        boolean alreadyCreated;
-        boolean full;
+    private List<Prerequisite> create() {
+        List<Prerequisite> result;
         synchronized (this) {
-            alreadyCreated = created;
-            full = queued.size() >= MAX_QUEUED || queuedBytes + operation.bytes() > MAX_QUEUED_BYTES;
-            propose = !alreadyCreated && !full && attempt == null;
-            if (!alreadyCreated && !full) {
-                CompletableFuture<Boolean> current = attempt == null ? new CompletableFuture<>() : attempt;
-                queued.add(operation); // the last allocation, so that a failure changes nothing [D5]
-                queuedBytes += operation.bytes();
-                attempt = current;
+            if (created || attempt != null) {
+                return attempt == null ? List.of() : List.of(attempt);
             }
+            result = List.of(
+                    new Prerequisite(client.order())); // the last allocation, so that a failure changes nothing [D5]
+            attempt = result.get(0);
         }
-        if (alreadyCreated) {
-            operation.send(null);
-        } else if (full) {
-            operation.fail(
-                    new OverloadedException(
-                            "not executed: " + MAX_QUEUED + " calls, or " + MAX_QUEUED_BYTES
-                                    + " bytes, are already waiting for their queue or map to be created; retry when they have completed"));
-        } else if (propose) {
-            try {
-                withClasses(this::propose);
-            } catch (Error e) {
-                abort(e);
-            }
+        try {
+            withClasses(this::propose);
+        } catch (Error e) {
+            abort(e);
         }
+        return result;
     }
 
-    /** Fails the queued operations if the callback throws an error. The future would swallow it, and all operations would wait forever [D5]. */
+    /** Fails the waiting operations if the callback throws an error. The future would swallow it, and all operations would wait forever [D5]. */
     private <T> void whenComplete(CompletableFuture<T> call, BiConsumer<T, @Nullable Throwable> callback) {
         var unused = call.whenComplete((result, error) -> {
             try {
@@ -196,7 +147,7 @@ final class LazyCreation {
     private void abort(Error cause) {
         while (true) {
             try {
-                fail(() -> Failures.notCreated(
+                end(() -> Failures.notCreated(
                         OutOfMemory.caused(cause)
                                 ? new OverloadedException("the JVM is out of memory", cause)
                                 : cause));
@@ -221,9 +172,13 @@ final class LazyCreation {
         Consumer<WriteResult> onConflict = response -> onSettingsConflict(requested, response);
         if (create.level() >= FeatureLevel.DELIVERIES) {
             // The feature level determines what may be sent. Any read makes this node learn it.
-            whenComplete(
-                    client.read(classes.lookup.sizeQuery(), timeoutNanos),
-                    (read, error) -> write(requested, withoutUnsupportedSettings(requested), onConflict));
+            whenComplete(client.read(classes.lookup.sizeQuery(), timeoutNanos), (read, error) -> {
+                if (error == null) {
+                    write(requested, withoutUnsupportedSettings(requested), onConflict);
+                } else {
+                    onResult(null, error);
+                }
+            });
         } else {
             write(requested, requested, onConflict);
         }
@@ -335,62 +290,28 @@ final class LazyCreation {
 
     private void onResult(@Nullable WriteResult response, @Nullable Throwable error) {
         if (error instanceof ConfigurationException) {
-            fail(() -> new ConfigurationException(String.valueOf(error.getMessage())));
+            end(() -> new ConfigurationException(String.valueOf(error.getMessage())));
         } else if (error != null || response == null) {
-            fail(() -> Failures.notCreated(error));
+            end(() -> Failures.notCreated(error));
         } else if (response.result() instanceof Result.Failed failed) {
-            fail(() -> Failures.creationRejected(create, failed));
+            end(() -> Failures.creationRejected(create, failed));
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
             client.selectors().executed(create);
-            drain.run(this::sendQueued);
+            end(null);
         }
     }
 
-    private void sendQueued() {
-        while (true) {
-            Operation<?, ?> next;
-            synchronized (this) {
-                next = queued.poll();
-                if (next == null) {
-                    created = true; // only now may new operations bypass the queue
-                    endAttempt();
-                    return;
-                }
-                queuedBytes -= next.bytes();
-            }
-            sendQueued(next);
-        }
-    }
-
-    private static void sendQueued(Operation<?, ?> operation) {
-        while (true) {
-            try {
-                operation.send(null); // fails only before it has sent anything
-                return;
-            } catch (Error e) {
-                OutOfMemory.backOff(e);
-            }
-        }
-    }
-
-    private void fail(Supplier<RuntimeException> error) {
-        List<Operation<?, ?>> failed = new ArrayList<>();
-        Runnable failAll = () -> failed.forEach(operation -> operation.fail(error.get()));
+    /** Takes null for a success. */
+    private void end(@Nullable Supplier<RuntimeException> error) {
+        Prerequisite ended;
         synchronized (this) {
-            failed.addAll(queued);
-            queued.clear();
-            queuedBytes = 0;
-            endAttempt();
+            ended = attempt;
+            attempt = null;
+            created = error == null;
         }
-        OutOfMemory.retry(failAll);
-    }
-
-    private synchronized void endAttempt() {
-        CompletableFuture<Boolean> ended = attempt;
-        attempt = null;
         if (ended != null) {
-            ended.complete(true);
+            ended.complete(error);
         }
     }
 }

@@ -71,7 +71,16 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         return bytes;
     }
 
-    /** Called when it has to wait for its queue or map. The caller of a blocking operation cannot proceed meanwhile. */
+    /** The ID of the thread that has made the call. */
+    long caller() {
+        return caller;
+    }
+
+    long remainingNanos() {
+        return deadline - System.nanoTime();
+    }
+
+    /** Called when it has to wait in the {@link CallOrder}. The caller of a blocking operation cannot proceed meanwhile. */
     void defer() {
         if (callbacks != null) {
             client.deferred(this);
@@ -82,7 +91,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     boolean admit() {
         if (callbacks != null) {
             try {
-                callbacks.admit(deadline - System.nanoTime());
+                callbacks.admit(remainingNanos());
             } catch (OverloadedException e) {
                 completeExceptionally(e);
                 return false;
@@ -107,7 +116,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         }
         CompletableFuture<R> call = null;
         try { // outside the monitor, because a virtual thread that waits for admission would otherwise pin its carrier
-            call = submit.apply(Math.max(1, deadline - System.nanoTime()));
+            call = submit.apply(Math.max(1, remainingNanos()));
         } catch (CodecException | NotExecutedException | IllegalArgumentException e) {
             // The key format of the map, the feature level or the length of a name rules it out.
             call = CompletableFuture.failedFuture(e);

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 /** Encodes the payload of one operation for a feature level [U1], and checks that it fits into a frame. */
 public final class Payloads {
     /** Maximum size of one operation. Each part counts {@value #PART_OVERHEAD} extra bytes. */
-    static final int MAX_BYTES = Action.MAX_BYTES;
+    public static final int MAX_BYTES = Action.MAX_BYTES;
 
     static final int PART_OVERHEAD = 16;
 

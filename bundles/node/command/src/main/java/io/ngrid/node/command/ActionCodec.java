@@ -82,7 +82,8 @@ public final class ActionCodec {
         RETURN_DAMAGED(85, FeatureLevel.DAMAGED_ELEMENTS, ALONE),
         HOLD_OWNED(86, FeatureLevel.ENTRY_OWNERS, ALONE),
         RENEW_OWNERS(87, FeatureLevel.ENTRY_OWNERS, ALONE),
-        RELEASE_OWNER(88, FeatureLevel.ENTRY_OWNERS, ALONE);
+        RELEASE_OWNER(88, FeatureLevel.ENTRY_OWNERS, ALONE),
+        RETURN_POLLED(89, FeatureLevel.RETURNED_POLLS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -184,6 +185,7 @@ public final class ActionCodec {
             case DELIVER_ELEMENT -> new ElementAction.DeliverNow(in.string(), in.varint());
             case MOVE_ELEMENT -> new ElementAction.Move(in.string(), in.varint(), in.varint(), in.string(), in.bytes());
             case RETURN_DAMAGED -> new ElementAction.ReturnDamaged(in.string(), in.sequences());
+            case RETURN_POLLED -> new ElementAction.ReturnPolled(in.string());
             case BULK -> ElementAction.Bulk.read(in);
             case PAUSE -> new ElementAction.Pause(in.string(), in.bool());
             case PUT_WITH_TTL -> putWithTtl(in);

@@ -301,6 +301,37 @@ public sealed interface ElementAction extends Action {
         }
     }
 
+    /**
+     * Puts all elements of the stored result of a poll back into their queue, and leaves that result empty [S3]. A proxy sends it like
+     * {@link ReturnDamaged}.
+     */
+    record ReturnPolled(String queue) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RETURN_POLLED;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return new Result.Failed(Result.Reason.BAD_COMMAND, "there is no result from which to return elements");
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
         Result execute(Cancel action);

@@ -1,5 +1,6 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.OfferOptions;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,14 +64,24 @@ public sealed interface Result {
      * @param sequences in order; empty if the queue was empty
      * @param orderingKeys from feature level 13, the hash of each element's ordering key, with which it can return to its queue [D7];
      *     empty if the queue had no keys
+     * @param options from feature level 14, what else each element needs for that return; empty if none has any
      */
-    record Polled(long queue, List<Long> sequences, List<Long> orderingKeys) implements Result {
+    record Polled(long queue, List<Long> sequences, List<Long> orderingKeys, List<Options> options) implements Result {
+
+        /**
+         * @param expires the log time at which the element's own time to live ends, or {@link Long#MAX_VALUE}
+         * @param attempts for a dead letter, those in its original queue
+         * @param size 0 unless it counts against a capacity in bytes
+         */
+        public record Options(int priority, long expires, boolean ttlExempt, int attempts, int size) {
+            public static final Options NONE = new Options(OfferOptions.DEFAULT_PRIORITY, Long.MAX_VALUE, false, 0, 0);
+        }
 
         /** Replaces the sequence of an element that has returned to its queue, so that the others keep their positions [D7]. */
         public static final long RETURNED = 0;
 
         public Polled(long queue, List<Long> sequences) {
-            this(queue, sequences, List.of());
+            this(queue, sequences, List.of(), List.of());
         }
     }
 

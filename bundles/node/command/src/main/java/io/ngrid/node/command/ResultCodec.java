@@ -19,18 +19,50 @@ public final class ResultCodec {
     private static final int OFFERED_EACH = 13;
     private static final int TOUCHED = 14;
     private static final int POLLED_WITH_KEYS = 15;
+    private static final int POLLED_WITH_OPTIONS = 16;
 
     private ResultCodec() {}
+
+    private static void writePolled(ByteWriter out, Result.Polled polled) {
+        boolean hasKeys = !polled.orderingKeys().isEmpty();
+        boolean hasOptions = !polled.options().isEmpty();
+        out.u8(hasOptions ? POLLED_WITH_OPTIONS : hasKeys ? POLLED_WITH_KEYS : POLLED);
+        out.varint(polled.queue());
+        out.longs(polled.sequences());
+        if (hasOptions) {
+            out.bool(hasKeys);
+        }
+        polled.orderingKeys().forEach(out::fixed);
+        for (Result.Polled.Options options : polled.options()) {
+            out.u8(options.priority());
+            out.varint(options.expires() == Long.MAX_VALUE ? 0 : options.expires());
+            out.bool(options.ttlExempt());
+            out.varint(options.attempts());
+            out.varint(options.size());
+        }
+    }
+
+    private static Result.Polled polled(ByteReader in, boolean hasOptions) {
+        long queue = in.varint();
+        List<Long> sequences = in.longs();
+        List<Long> keys = !hasOptions || in.bool() ? in.list(sequences.size(), ByteReader::fixed) : List.of();
+        return new Result.Polled(
+                queue, sequences, keys, hasOptions ? in.list(sequences.size(), ResultCodec::options) : List.of());
+    }
+
+    private static Result.Polled.Options options(ByteReader in) {
+        int priority = in.u8();
+        long expires = in.varint();
+        return new Result.Polled.Options(
+                priority, expires == 0 ? Long.MAX_VALUE : expires, in.bool(), in.integer(), in.integer());
+    }
 
     public static void write(ByteWriter out, Result result) {
         if (result instanceof Result.Flag flag) {
             out.u8(FLAG);
             out.bool(flag.value());
         } else if (result instanceof Result.Polled polled) {
-            out.u8(polled.orderingKeys().isEmpty() ? POLLED : POLLED_WITH_KEYS);
-            out.varint(polled.queue());
-            out.longs(polled.sequences());
-            polled.orderingKeys().forEach(out::fixed);
+            writePolled(out, polled);
         } else if (result instanceof Result.Previous previous) {
             out.u8(PREVIOUS);
             out.bool(previous.done());
@@ -94,11 +126,7 @@ public final class ResultCodec {
             case DONE -> new Result.Done();
             case FLAG -> new Result.Flag(in.bool());
             case POLLED -> new Result.Polled(in.varint(), in.longs());
-            case POLLED_WITH_KEYS -> {
-                long queue = in.varint();
-                List<Long> sequences = in.longs();
-                yield new Result.Polled(queue, sequences, in.list(sequences.size(), ByteReader::fixed));
-            }
+            case POLLED_WITH_KEYS, POLLED_WITH_OPTIONS -> polled(in, code == POLLED_WITH_OPTIONS);
             case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
             case MAP_CREATED -> new Result.MapCreated(in.integer());
             case RECEIVED -> received(in);

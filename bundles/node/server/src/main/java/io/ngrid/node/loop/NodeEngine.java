@@ -331,6 +331,12 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     }
 
     @Override
+    public boolean canServe() {
+        NodeStatus current = status();
+        return current != null && StatusBuilder.canServe(current);
+    }
+
+    @Override
     public String olderNodes() {
         return node.upgrades.olderNodes();
     }

@@ -129,7 +129,8 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         proxy.recover(node.now());
     }
 
-    private boolean hasLevel(int level) {
+    @Override
+    public boolean hasLevel(int level) {
         ReplicatedGroup group = node.group();
         return group != null && group.state().level() >= level;
     }

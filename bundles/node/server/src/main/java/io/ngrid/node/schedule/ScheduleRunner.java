@@ -1,9 +1,11 @@
 package io.ngrid.node.schedule;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
+import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.SetupProblem;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +29,11 @@ final class ScheduleRunner {
     private static final long RETRY_MILLIS = 5_000;
 
     private final String node;
-    private final Definition own;
+    private final String name;
+    private Definition own;
+    /** Creates the target and returns the final definition, if the element was encoded without a cluster. */
+    private @Nullable Supplier<Definition> resolver;
+
     private final boolean ambiguous;
     private final ScheduleStore store;
     private final MedianClock clock;
@@ -42,16 +49,19 @@ final class ScheduleRunner {
     ScheduleRunner(
             String node,
             Definition own,
+            @Nullable Supplier<Definition> resolver,
             boolean ambiguous,
             ScheduleStore store,
             MedianClock clock,
             PeerSchedules peers) {
         this.ambiguous = ambiguous;
         this.node = node;
+        this.name = own.name;
         this.own = own;
+        this.resolver = resolver;
         this.store = store;
         this.clock = clock;
-        this.others = peers.watch(own.name);
+        this.others = peers.watch(name);
     }
 
     /**
@@ -64,7 +74,7 @@ final class ScheduleRunner {
         nextDue = Long.MAX_VALUE;
         try {
             store.requireLevel(own);
-            return examine(open, true);
+            return resolve() ? examine(open, true) : null;
         } catch (NoQuorumException | NodeClosedException | OutcomeUnknownException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -73,8 +83,22 @@ final class ScheduleRunner {
         }
     }
 
+    /** Returns whether the definition is final. A rejected creation writes a log entry, so it is repeated only after a pause. */
+    private boolean resolve() {
+        if (resolver != null && Math.abs(clock.millis() - refusedAt) >= RETRY_MILLIS) {
+            try {
+                own = resolver.get();
+                resolver = null;
+            } catch (ConfigurationException | StorageFullException e) {
+                refusedAt = clock.millis();
+                throw e;
+            }
+        }
+        return resolver == null;
+    }
+
     private ScheduleStore.@Nullable Change examine(BooleanSupplier open, boolean firstPass) {
-        ScheduleStore.Stored stored = Objects.requireNonNullElseGet(store.read(own.name), () -> store.absent(own));
+        ScheduleStore.Stored stored = Objects.requireNonNullElseGet(store.read(name), () -> store.absent(own));
         // The clock is read after the state. Otherwise a pause of this thread would look like a clock that was set
         // back.
         OptionalLong time = clock.agreedMillis(store.voters());
@@ -124,7 +148,7 @@ final class ScheduleRunner {
             store.prepareNew();
         }
         if (store.commit(List.of(stored.changeTo(state, now)))) {
-            LOG.info("event=schedule_declared schedule={}: it runs at {}", own.name, state.definition());
+            LOG.info("event=schedule_declared schedule={}: it runs at {}", name, state.definition());
         }
     }
 
@@ -196,15 +220,15 @@ final class ScheduleRunner {
             problems.remove(kind);
             return;
         }
-        String detail = Printable.message("schedule " + own.name + " " + predicate);
+        String detail = Printable.message("schedule " + name + " " + predicate);
         if (problems.put(kind, detail) == null) {
-            LOG.warn("event={} schedule={}: {}", kind.name().toLowerCase(Locale.ROOT), own.name, detail);
+            LOG.warn("event={} schedule={}: {}", kind.name().toLowerCase(Locale.ROOT), name, detail);
         }
     }
 
     Stream<SetupProblem> problems() {
         return problems.entrySet().stream()
-                .map(each -> new SetupProblem(each.getKey(), "schedule", own.name, each.getValue()));
+                .map(each -> new SetupProblem(each.getKey(), "schedule", name, each.getValue()));
     }
 
     /** The first occurrence after the last {@link #plan}; {@link Long#MAX_VALUE} if none is known. */

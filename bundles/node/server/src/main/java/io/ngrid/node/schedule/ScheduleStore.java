@@ -14,6 +14,7 @@ import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.ProvisionalParts;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.state.GridState;
@@ -76,6 +77,10 @@ public final class ScheduleStore {
 
     void catchUp() {
         ClusterCalls.catchUp(client, timeoutNanos);
+    }
+
+    ProvisionalParts provisional(AtomicPart offer) {
+        return new ProvisionalParts(List.of(offer), client, timeoutNanos);
     }
 
     void requireLevel() {

@@ -9,6 +9,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.Schedule;
 import io.ngrid.api.ScheduleRegistration;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.node.client.ProvisionalParts;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.SetupProblem;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,14 @@ public final class Scheduler implements AutoCloseable {
     public ScheduleRegistration schedule(Schedule schedule, AtomicPart offer, String bundle) {
         Definition definition = Definition.of(schedule, offer);
         store.requireLevel(definition);
-        return register(definition, bundle, false);
+        ProvisionalParts provisional = store.provisional(offer);
+        return register(
+                definition,
+                provisional.isEmpty()
+                        ? null
+                        : () -> Definition.of(schedule, provisional.resolve().get(0)),
+                bundle,
+                false);
     }
 
     /**
@@ -88,7 +97,12 @@ public final class Scheduler implements AutoCloseable {
      * @param owner a bundle or a file; empty in plain Java
      * @param ambiguous whether the node has several definitions of this name, so that none may replace its last one
      */
-    public synchronized Registration register(Definition definition, String owner, boolean ambiguous) {
+    public Registration register(Definition definition, String owner, boolean ambiguous) {
+        return register(definition, null, owner, ambiguous);
+    }
+
+    private synchronized Registration register(
+            Definition definition, @Nullable Supplier<Definition> resolver, String owner, boolean ambiguous) {
         if (timer.isClosed()) {
             throw new NodeClosedException("not executed: the node is closed");
         }
@@ -101,7 +115,7 @@ public final class Scheduler implements AutoCloseable {
                     + ", or choose another name");
         }
         Registration added = new Registration(
-                definition.name, owner, new ScheduleRunner(node, definition, ambiguous, store, clock, peers));
+                definition.name, owner, new ScheduleRunner(node, definition, resolver, ambiguous, store, clock, peers));
         tickAfter(0);
         registered.put(definition.name, added);
         return added;
@@ -249,6 +263,7 @@ public final class Scheduler implements AutoCloseable {
         @Override
         public void delete() {
             deleteLater();
+            store.catchUp(); // without a quorum, the holder of the lock would add its own timeout
             running.lock();
             try {
                 withdraw();

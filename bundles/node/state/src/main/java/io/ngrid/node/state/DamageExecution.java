@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** Sets aside the elements that no reachable member can read, and reinstates repaired ones [D7]. */
 final class DamageExecution {
 
-    /** It is stored, so all releases must use the same text. */
-    private static final String UNKNOWN_REASON = "the reason was removed by a poll that found a damaged element";
-
     private final Execution execution;
 
     DamageExecution(Execution execution) {
@@ -74,24 +71,9 @@ final class DamageExecution {
         List<Long> remaining = new ArrayList<>(polled.sequences());
         for (int position : returned(polled, action.queue(), damaged)) {
             long sequence = remaining.set(position, Result.Polled.RETURNED);
-            QueueState queue = queue(action.queue(), polled.queue());
-            if (queue == null) {
-                execution.bodies().add(new BodyChange.Release(polled.queue(), sequence, sequence));
-                continue;
-            }
-            DeliveryRecord record = DeliveryRecord.offered(0, 0)
-                    .withOrderingKey(
-                            polled.orderingKeys().isEmpty()
-                                    ? 0
-                                    : polled.orderingKeys().get(position))
-                    .withDamage(damaged.contains(sequence));
-            execution.store(
-                    queue,
-                    queue.unpolled(
-                            sequence,
-                            queue.origin() == null ? record : record.dead(UNKNOWN_REASON, execution.now(), 0)));
+            PolledElements.returnAfterDamage(execution, action.queue(), polled, position, damaged.contains(sequence));
         }
-        return new Result.Polled(polled.queue(), remaining, polled.orderingKeys());
+        return new Result.Polled(polled.queue(), remaining, polled.orderingKeys(), polled.options());
     }
 
     /**

@@ -435,6 +435,10 @@ final class Execution implements Action.Executor {
 
     // ---- sessions
 
+    int level() {
+        return level;
+    }
+
     List<BodyChange> bodies() {
         return bodies;
     }
@@ -481,6 +485,12 @@ final class Execution implements Action.Executor {
                 session = session.amended(command.sequence(), amended);
                 outcome = new Outcome.Executed(amended);
             }
+        } else if (command.action() instanceof ElementAction.ReturnPolled returned
+                && outcome instanceof Outcome.Executed stored
+                && stored.result() instanceof Result.Polled polled) {
+            Result empty = PolledElements.returnAll(this, polled, returned);
+            session = session.amended(command.sequence(), empty);
+            outcome = new Outcome.Executed(empty);
         }
         sessions = sessions.put(command.session(), session);
         return outcome;

@@ -345,6 +345,13 @@ public record GridState(
         return state != null && state.results().get(sequence) != null;
     }
 
+    /** Whether the stored result of an operation has elements, which have not returned to their queue [S3]. */
+    public boolean hasResultWithElements(UUID session, long sequence) {
+        SessionState state = session(session);
+        Result result = state == null ? null : state.results().get(sequence);
+        return result != null && !result.elements().isEmpty();
+    }
+
     /**
      * Whether all elements of a result are still available to its caller. Polled elements are retained until the result
      * is settled [S3]; received elements only while their lease is held [Q9].

@@ -17,7 +17,6 @@ import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
@@ -349,19 +348,7 @@ final class QueueExecution implements QueueAction.Handler {
                     : removeLowest(queue, taken.size(), false);
             execution.store(queue, rest.polled(taken.size()));
         }
-        return new Result.Polled(queue.created(), taken, orderingKeys(queue, taken));
-    }
-
-    private List<Long> orderingKeys(QueueState queue, List<Long> sequences) {
-        if (level < FeatureLevel.DAMAGED_ELEMENTS || queue.orderedCount() == 0) {
-            return List.of();
-        }
-        List<Long> keys = new ArrayList<>(sequences.size());
-        for (long sequence : sequences) {
-            DeliveryRecord record = queue.record(sequence);
-            keys.add(record == null ? 0 : record.orderingKey());
-        }
-        return keys;
+        return PolledElements.result(queue, taken, level);
     }
 
     private Result move(QueueState from, QueueState to, QueueAction.Move move) {

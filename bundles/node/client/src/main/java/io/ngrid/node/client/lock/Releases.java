@@ -3,6 +3,7 @@ package io.ngrid.node.client.lock;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
@@ -32,7 +33,8 @@ final class Releases {
     Future<?> release(String lock, long token) {
         CompletableFuture<Boolean> done = track();
         try {
-            send(new LockAction.Release(lock, token), 0, done);
+            // Another thread sends it, and it must not overtake the holder's asynchronous writes.
+            ClusterCalls.afterEarlierCalls(client, () -> send(new LockAction.Release(lock, token), 0, done));
         } catch (Error e) {
             done.cancel(false); // a closing node must not wait for it
             throw e;

@@ -46,6 +46,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -283,23 +284,24 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public AtomicPart putting(K key, V value) {
-        MapAction.Put put = putAction(key, value, MapAction.Condition.ALWAYS);
-        calls.ensureCreated();
-        return new AtomicPart.Put(name, put.key(), put.value());
+        byte[] encoded = partKey(key);
+        return new AtomicPart.Put(
+                name, encoded, calls.encodeForPart(false, level -> payloads.encodeValue(value, encoded, level)));
     }
 
     @Override
     public AtomicPart removing(K key) {
-        byte[] encoded = payloads.encodeKey(key);
-        calls.ensureCreated();
-        return new AtomicPart.Remove(name, encoded);
+        return new AtomicPart.Remove(name, partKey(key));
     }
 
     @Override
     public AtomicPart expecting(K key, long version) {
-        byte[] encoded = payloads.encodeKey(key);
-        calls.ensureCreated();
-        return new AtomicPart.Expect(name, encoded, version);
+        return new AtomicPart.Expect(name, partKey(key), version);
+    }
+
+    private byte[] partKey(K key) {
+        Objects.requireNonNull(key, "key");
+        return calls.encodeForPart(true, level -> payloads.encodeKey(key, level));
     }
 
     @Override
@@ -346,21 +348,19 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public long addAndGet(K key, long delta, Expiry expiry) {
-        MapAction.Add add = OptionActions.add(addition(key, delta, expiry));
+        MapAction.Add add = OptionActions.add(addition(() -> payloads.encodeKey(key), delta, expiry));
         Failures.requireLevel(client, calls.level(), add.level(), "counters");
         return calls.write(Result.Count.class, add).value();
     }
 
     @Override
     public AtomicPart adding(K key, long delta, Expiry expiry) {
-        AtomicPart part = addition(key, delta, expiry);
-        calls.ensureCreated();
-        return part;
+        return addition(() -> partKey(key), delta, expiry);
     }
 
-    private AtomicPart.Add addition(K key, long delta, Expiry expiry) {
+    private AtomicPart.Add addition(Supplier<byte[]> key, long delta, Expiry expiry) {
         payloads.requireCounters();
-        byte[] encoded = payloads.encodeKey(key);
+        byte[] encoded = key.get();
         Payloads.checkTogether(encoded, MapAction.Add.digits(Long.MIN_VALUE)); // or the entry could not be restored
         return new AtomicPart.Add(name, encoded, delta, Objects.requireNonNull(expiry, "expiry"));
     }

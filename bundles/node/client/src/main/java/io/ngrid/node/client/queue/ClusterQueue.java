@@ -79,6 +79,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private final ClusterCalls calls;
     private final DeadLetters deadLetters;
     private final QueueReceiver<E> receiver;
+    private final QueueDrain.BatchSize drainSize = new QueueDrain.BatchSize();
     private final Audit audit;
     private final Supplier<ConsumerMeter> meter;
     private final BiConsumer<QueueConsumer, Class<?>> workers;
@@ -217,8 +218,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public AtomicPart offering(E element, Duration delay) {
         DurationLimits.delay(delay);
-        calls.ensureCreated();
-        return new AtomicPart.Offer(name, payload(element, calls.level()), delay);
+        return new AtomicPart.Offer(name, partPayload(element), delay);
     }
 
     @Override
@@ -265,9 +265,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public AtomicPart offering(E element, OfferOptions options) {
-        calls.ensureCreated();
-        return new AtomicPart.OfferWithOptions(
-                name, payload(element, calls.level()), Objects.requireNonNull(options, "options"));
+        return new AtomicPart.OfferWithOptions(name, partPayload(element), Objects.requireNonNull(options, "options"));
+    }
+
+    private byte[] partPayload(E element) {
+        return calls.encodeForPart(false, level -> payload(element, level));
     }
 
     @Override
@@ -482,15 +484,18 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         checkNotSelf(target, "a queue cannot be drained into itself");
         long available = max <= 0 ? 0 : drainable();
         int initialSize = (int) Math.min(Math.max(0, max), available);
-        // A small drain is usually one atomic poll. Polls also drain a queue in which elements wait for their key,
+        // A small drain needs no bounds. Neither does that of a queue in which elements wait for their key,
         // because the range of the ready elements excludes those.
         if (initialSize <= QueueDrain.BATCH || (hasDrainable() && sizeAsLong() < available)) {
-            return initialSize == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(initialSize);
+            return initialSize == 0 ? 0 : new QueueDrain<>(name, this::take, drainSize, target).run(initialSize);
         }
         QueueBounds bounds = new QueueBounds(name, calls);
         long end = bounds.end(0);
         return new QueueDrain<E>(
-                        name, wanted -> take((int) Math.min(wanted, Math.max(0, end - bounds.first(0)))), target)
+                        name,
+                        wanted -> take((int) Math.min(wanted, Math.max(0, end - bounds.first(0)))),
+                        drainSize,
+                        target)
                 .run(initialSize);
     }
 
@@ -508,7 +513,9 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (max == 0) {
             return new QueueDrain.Taken<>(List.of(), null);
         }
-        Batch<E> batch = batch(calls.write(pollAction(max, 0)));
+        WriteResult response = calls.write(pollAction(max, 0));
+        drainSize.onPolled(response.bodies());
+        Batch<E> batch = batch(response);
         return new QueueDrain.Taken<>(
                 batch.elements(),
                 batch.undecodable().isEmpty()

@@ -3,7 +3,11 @@ package io.ngrid.node.client.queue;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DrainException;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
+import io.ngrid.node.client.BatchTooLargeException;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.Payloads;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -16,6 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueDrain<E> {
     static final int BATCH = 1_000;
+
+    /** The number of elements for the next poll of a handle's drains. It follows the sizes that they have seen. Thread-safe. */
+    static final class BatchSize {
+        private static final long TARGET_BYTES =
+                Math.min(GridClient.MAX_RECEIVE_BYTES, Runtime.getRuntime().maxMemory() / 16);
+        private static final int MAX_GROWTH = 16;
+
+        private volatile int next = (int) Math.max(1, TARGET_BYTES / Payloads.MAX_BYTES);
+
+        void onPolled(List<byte[]> bodies) {
+            int largest = bodies.stream().mapToInt(body -> body.length).max().orElse(0);
+            long wanted = Math.min(TARGET_BYTES / Math.max(1, largest), Math.max(next, MAX_GROWTH * bodies.size()));
+            next = (int) Math.max(1, Math.min(BATCH, wanted));
+        }
+    }
 
     /** Polls elements from the head of the queue. */
     interface Source<E> {
@@ -32,11 +51,13 @@ final class QueueDrain<E> {
 
     private final String queue;
     private final Source<E> source;
+    private final BatchSize size;
     private final Collection<? super E> target;
 
-    QueueDrain(String queue, Source<E> source, Collection<? super E> target) {
+    QueueDrain(String queue, Source<E> source, BatchSize size, Collection<? super E> target) {
         this.queue = queue;
         this.source = source;
+        this.size = size;
         this.target = target;
     }
 
@@ -50,7 +71,7 @@ final class QueueDrain<E> {
         target.addAll(List.of()); // an unmodifiable collection throws here, before anything is polled
         int drained = 0;
         while (drained < max) {
-            Taken<E> batch = source.take(Math.min(max - drained, batchSize()));
+            Taken<E> batch = take(Math.min(max - drained, room()), drained);
             if (batch.elements().isEmpty() && batch.undecodable() == null) {
                 break;
             }
@@ -63,8 +84,28 @@ final class QueueDrain<E> {
         return drained;
     }
 
+    private Taken<E> take(int max, int drained) {
+        int count = Math.min(max, size.next);
+        try {
+            return source.take(count);
+        } catch (NotExecutedException e) {
+            if (count > 1 && e instanceof BatchTooLargeException) {
+                size.next = 1;
+                return take(1, drained);
+            }
+            if (drained == 0) {
+                throw e;
+            }
+            throw new DrainException(
+                    drained + " elements were moved to the collection, and the others stay in queue " + queue + ": "
+                            + e.getMessage(),
+                    e,
+                    List.of());
+        }
+    }
+
     /** Polls no more than a bounded target can accept, so that the rest stays in the queue. */
-    private int batchSize() {
+    private int room() {
         if (!(target instanceof BlockingQueue<?> bounded)) {
             return BATCH;
         }

@@ -1,5 +1,6 @@
 package io.ngrid.node.client.session;
 
+import io.ngrid.node.command.Action;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,7 @@ final class BodyAssembler {
 
     private final long maxBytes;
     private List<byte[]> bodies = List.of();
+    private long bytes;
 
     /** @param maxBytes the total size from which further bodies are discarded */
     BodyAssembler(long maxBytes) {
@@ -23,14 +25,20 @@ final class BodyAssembler {
     /** The number of leading bodies that are within the limit. The last of them may exceed it. */
     int keptCount(List<byte[]> all) {
         int count = 0;
-        for (long bytes = 0; count < all.size() && bytes < maxBytes; count++) {
-            bytes += all.get(count).length;
+        for (long sum = 0; count < all.size() && sum < maxBytes; count++) {
+            sum += all.get(count).length;
         }
         return count;
     }
 
     void clear() {
         bodies = List.of();
+        bytes = 0;
+    }
+
+    /** The total size of the bodies that it holds. */
+    long bytes() {
+        return bytes;
     }
 
     boolean hasBegun() {
@@ -42,6 +50,7 @@ final class BodyAssembler {
             List<byte[]> merged = new ArrayList<>(bodies.subList(0, from));
             merged.addAll(more);
             Collections.fill(merged.subList(keptCount(merged), merged.size()), DISCARDED);
+            bytes = Action.totalBytes(merged);
             bodies = merged;
         }
     }
@@ -53,7 +62,7 @@ final class BodyAssembler {
         }
         add(bodies.size(), last);
         List<byte[]> all = bodies;
-        bodies = List.of();
+        clear();
         return all;
     }
 }

@@ -5,6 +5,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.SessionExpiredException;
+import io.ngrid.node.client.BatchTooLargeException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.command.Action;
@@ -17,9 +18,12 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Turns the calls of this node into requests to the leader, and responses into results. A deterministic state machine
@@ -33,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientProxy {
     private static final long IDLE_NANOS = 3_600_000_000_000L;
+    private static final Logger LOG = LoggerFactory.getLogger(ClientProxy.class);
     private static final GridClient.WriteResult TURN = new GridClient.WriteResult(new Result.Flag(true), List.of());
 
     /** The effects of the proxy. Implementations must not call back into it. */
@@ -57,6 +62,16 @@ public final class ClientProxy {
         /** The size of the previous value that a write would return according to this node's replica. */
         default long previousBytes(Action action) {
             return 0;
+        }
+
+        /** Whether this node has applied a feature level. */
+        default boolean hasLevel(int level) {
+            return false;
+        }
+
+        /** The total size of the incomplete polled batches from which one returns to its queue. Decoding needs as much heap again. */
+        default long maxPolledBytes() {
+            return Runtime.getRuntime().maxMemory() / 5 * 2;
         }
 
         /** Returns a new random session ID. */
@@ -269,12 +284,29 @@ public final class ClientProxy {
     public void recover(long nowNanos) {
         now = nowNanos;
         connection.change(null, "this node has run out of memory");
+        writes.dropParts();
         completer.rebuild(now);
+        for (PendingWrite write : writes.window().from(0)) {
+            if (write.shortages > 1 && !write.returning) { // it would exhaust the heap again and again
+                completer.fail(write, lostBatch(write), now);
+            }
+        }
         if (connection.isClosed()) {
             close(now);
         } else if (retired) {
             retire(now);
         }
+    }
+
+    private static OutcomeUnknownException lostBatch(PendingWrite poll) {
+        OutcomeUnknownException error =
+                new OutcomeUnknownException("outcome unknown: the elements that were polled from queue "
+                        + poll.action.sourceQueue()
+                        + " are lost, because they have exhausted this node's heap twice. Below feature level "
+                        + FeatureLevel.RETURNED_POLLS
+                        + ", they cannot return to their queue. Raise the level, or ask for fewer elements");
+        LOG.error("{}", error.getMessage());
+        return error;
     }
 
     /** Fails all calls without a sequence, and all new calls. Writes in flight continue until {@link #close}. */
@@ -358,10 +390,8 @@ public final class ClientProxy {
             onResults(results.session(), results.first(), results.results());
         } else if (response instanceof Response.Part part) {
             PendingWrite write = writes.inFlight(part.session(), part.sequence());
-            if (write != null) {
-                write.parts.add(part.from(), part.bodies());
-                completer.onElements(write, now);
-                writes.onPart(write, part.from() + part.bodies().size(), now);
+            if (write != null && !write.returning) {
+                onPart(write, part);
             }
         } else if (response instanceof Response.Unreadable unreadable) {
             PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
@@ -410,6 +440,18 @@ public final class ClientProxy {
         flush();
     }
 
+    private void onPart(PendingWrite write, Response.Part part) {
+        write.returnable |= write.action instanceof QueueAction.Poll && out.hasLevel(FeatureLevel.RETURNED_POLLS);
+        write.parts.add(part.from(), part.bodies());
+        completer.onElements(write, now);
+        writes.onPart(write, part.from() + part.bodies().size(), now);
+        if (write.returnable && writes.polledBytes() > out.maxPolledBytes()) {
+            write.parts.clear();
+            write.returning = true;
+            writes.resendSoon(write, now);
+        }
+    }
+
     /**
      * Called when this node has applied a command that is on W disks. Writes of this proxy in it complete without the
      * leader's response, which may arrive later [R5].
@@ -450,6 +492,12 @@ public final class ClientProxy {
         if (write == null) {
             return;
         }
+        if (write.returning) {
+            if (result.elements().isEmpty()) { // otherwise it answers an earlier attempt
+                onReturned(write);
+            }
+            return;
+        }
         Rejection refusal = write.refusalConfirmedBy(result);
         if (refusal != null) {
             writes.resendTimer.resetBackoff();
@@ -478,6 +526,12 @@ public final class ClientProxy {
             completeOrWait(
                     write, write.unreadable.omitFrom(new GridClient.WriteResult(result, bodies, write.unsentNanos())));
         }
+    }
+
+    private void onReturned(PendingWrite poll) {
+        writes.resendTimer.resetBackoff();
+        poll.rejectedAttempts = poll.attempts;
+        completer.fail(poll, new BatchTooLargeException(String.valueOf(poll.action.sourceQueue())), now);
     }
 
     private void onReadEmpty(@Nullable PendingWrite write) {

@@ -5,6 +5,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.consumer.BundleWrites;
+import io.ngrid.node.client.CallOrder;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.LoggedWarnings;
 import io.ngrid.node.client.PublicationSelectors;
@@ -70,12 +71,18 @@ public final class EventLoopClient implements GridClient {
             return state == null ? UNKNOWN : state.level();
         }
 
+        /** See {@link GridClient#canServe}. */
+        default boolean canServe() {
+            return true;
+        }
+
         /** See {@link GridClient#olderNodes}. */
         default String olderNodes() {
             return "";
         }
     }
 
+    private final CallOrder order;
     private final LoggedWarnings warnings;
     private final PublicationSelectors selectors;
     private final String node;
@@ -177,6 +184,7 @@ public final class EventLoopClient implements GridClient {
         this.thread = thread;
         this.admission = new CallAdmission(maxCalls, maxBytes, inbox::backlogLimit);
         this.maxCopiesWeight = maxBytes / 2;
+        this.order = new CallOrder();
         this.warnings = new LoggedWarnings();
         this.selectors = new PublicationSelectors(this);
         this.callbackThread = new AtomicReference<>();
@@ -193,6 +201,7 @@ public final class EventLoopClient implements GridClient {
         this.thread = shared.thread;
         this.admission = shared.admission;
         this.maxCopiesWeight = shared.maxCopiesWeight;
+        this.order = shared.order;
         this.warnings = shared.warnings;
         this.selectors = shared.selectors;
         this.callbackThread = shared.callbackThread;
@@ -335,6 +344,16 @@ public final class EventLoopClient implements GridClient {
     @Override
     public String node() {
         return node;
+    }
+
+    @Override
+    public CallOrder order() {
+        return order;
+    }
+
+    @Override
+    public boolean canServe() {
+        return inbox.canServe();
     }
 
     @Override

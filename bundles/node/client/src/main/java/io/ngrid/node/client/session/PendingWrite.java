@@ -4,6 +4,7 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Rejection;
@@ -67,6 +68,15 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     /** The elements of its result that the leader cannot read [D7]. */
     UnreadableElements unreadable = UnreadableElements.NONE;
 
+    /** Whether it is a poll whose elements can return to their queue, according to the feature level at which they began to arrive. */
+    boolean returnable;
+
+    /** Whether further attempts return the elements of this poll, because they are too large for the heap [S3]. */
+    boolean returning;
+
+    /** How often the node has run out of memory while the elements of this poll were arriving. */
+    int shortages;
+
     /** Bodies received so far. */
     final BodyAssembler parts;
     /** Position in the wait list. */
@@ -93,7 +103,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
         super(startNanos, timeoutNanos, owner);
         this.action = action;
         this.waitNanos = waitNanos;
-        // Leased elements can be returned to their queue, but polled ones cannot.
+        // A poll never returns a short batch, so its elements are kept or returned together.
         this.parts = new BodyAssembler(
                 action instanceof DeliveryAction.Leasing ? GridClient.MAX_RECEIVE_BYTES : Long.MAX_VALUE);
         this.bytes = Request.Write.sizeOf(action);
@@ -138,6 +148,9 @@ public final class PendingWrite extends PendingCall<WriteResult> {
      * refused write is replaced in the same way, by an invalid action that no limit applies to.
      */
     Action request() {
+        if (returning && action instanceof QueueAction.Poll poll) {
+            return new ElementAction.ReturnPolled(poll.queue());
+        }
         if (!unreadable.isEmpty()) {
             return unreadable.request(action);
         }

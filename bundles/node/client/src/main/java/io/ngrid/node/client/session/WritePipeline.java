@@ -1,6 +1,7 @@
 package io.ngrid.node.client.session;
 
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.SizeLimits;
@@ -228,6 +229,25 @@ final class WritePipeline {
         // The last of the queued receives waits for all others, so together they must arrive in time.
         double rounds = 1 + consumerFlow.roundsFor(overtakable.size());
         receiveSizes.onPart(write, elements, (long) ((now - write.sentNanos) * rounds));
+    }
+
+    /** The total size of the polled elements whose batches are incomplete. */
+    long polledBytes() {
+        return window.from(0).stream()
+                .filter(write -> write.action instanceof QueueAction.Poll)
+                .mapToLong(write -> write.parts.bytes())
+                .sum();
+    }
+
+    /** Frees the elements that have arrived, after the node has run out of memory. A poll may have caused that, so its elements return if they can. */
+    void dropParts() {
+        for (PendingWrite write : window.from(0)) {
+            if (write.parts.hasBegun() && write.action instanceof QueueAction.Poll) {
+                write.shortages++;
+                write.returning = write.returnable;
+            }
+            write.parts.clear();
+        }
     }
 
     /** Settles a write that has a result with these bodies. */

@@ -6,6 +6,7 @@ import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Query;
@@ -36,6 +37,8 @@ final class ProxyScript implements ClientProxy.Out {
     private long now = START;
     private long epoch;
     final ClientProxy proxy;
+    int level;
+    long maxPolledBytes = Long.MAX_VALUE;
 
     /** The windows have their maximum size from the start. */
     ProxyScript() {
@@ -280,6 +283,16 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     @Override
+    public boolean hasLevel(int needed) {
+        return level >= needed;
+    }
+
+    @Override
+    public long maxPolledBytes() {
+        return maxPolledBytes;
+    }
+
+    @Override
     public UUID newSession() {
         return session(++sessions);
     }
@@ -311,6 +324,9 @@ final class ProxyScript implements ClientProxy.Out {
         }
         if (action instanceof DeliveryAction.Receive receive && receive.max() == 0) {
             return "invalid receive";
+        }
+        if (action instanceof ElementAction.ReturnPolled) {
+            return "return";
         }
         if (action instanceof LockAction.Renew) {
             return "renew";

@@ -134,7 +134,7 @@ public final class LeaderRequests {
         responses = new ResponseSender(limits, out, bodies, repair, new ResponseSender.ResultRetention() {
             @Override
             public boolean isAwaited(UUID session, long sequence) {
-                return !ended && state.hasResult(session, sequence);
+                return !ended && state.hasResultWithElements(session, sequence);
             }
 
             @Override

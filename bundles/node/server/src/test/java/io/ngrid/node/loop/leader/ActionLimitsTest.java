@@ -286,8 +286,8 @@ class ActionLimitsTest {
                 }
             }
             Result result = lastResult();
-            if (action
-                    instanceof ElementAction.ReturnDamaged) { // it has passed all limits if it finds no result to amend
+            if (action instanceof ElementAction.ReturnDamaged || action instanceof ElementAction.ReturnPolled) {
+                // It has passed all limits if it finds no result to amend.
                 return !(result instanceof Result.Failed failed && failed.reason() == Result.Reason.BAD_COMMAND);
             }
             if (result instanceof Result.Failed failed) {

@@ -254,6 +254,7 @@ final class ActionTable {
                     OFFER_SHARE),
             row("put-with-expiry", 8, PUT_EXPIRING, DISK, MAP_MEMORY),
             row("put-smaller-with-expiry", 8, new MapAction.PutWithExpiry(put('a', 1), 0, false), DISK),
+            row("return-polled", 14, new ElementAction.ReturnPolled("q")),
             row("return-damaged", 13, new ElementAction.ReturnDamaged("q", List.of(1L))),
             row("await-lock", 12, new LockAction.Await(new LockAction.Acquire("free", DIGEST, "owner", MINUTE), true)),
             row("acquire-lock", 8, new LockAction.Acquire("free", DIGEST, "owner", MINUTE)),

@@ -1,0 +1,63 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.spi.callback.OutOfMemory;
+import io.ngrid.spi.callback.Waiters;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Something that must happen before operations can be sent, such as the creation of their queue. Thread-safe. */
+final class Prerequisite {
+    private final CallOrder order;
+    private final Waiters waiters = new Waiters();
+    private volatile @Nullable Supplier<RuntimeException> failure;
+    private volatile boolean done;
+
+    Prerequisite(CallOrder order) {
+        this.order = order;
+    }
+
+    /** Starts a read, whose response tells this node the cluster's feature level. */
+    static Prerequisite knownLevel(GridClient client, long timeoutNanos) {
+        Prerequisite level = new Prerequisite(client.order());
+        var unused = client.readIndex(timeoutNanos).whenComplete((answer, error) -> {
+            OutOfMemory.retry(() -> level.complete(error == null ? null : () -> notRead(error)));
+        });
+        return level;
+    }
+
+    private static RuntimeException notRead(Throwable error) {
+        return error instanceof NotExecutedException cause
+                ? cause
+                : new NotExecutedException("not executed: this node could not read the cluster's feature level", error);
+    }
+
+    /**
+     * Sends or fails the operations that wait. Only the first outcome counts.
+     *
+     * @param error creates the exception for each operation; null for a success
+     */
+    void complete(@Nullable Supplier<RuntimeException> error) {
+        if (!done) {
+            failure = error;
+            done = true;
+        }
+        order.release();
+        waiters.signalAll();
+    }
+
+    boolean isDone() {
+        return done;
+    }
+
+    /** Null unless it has failed. */
+    @Nullable
+    Supplier<RuntimeException> failure() {
+        return failure;
+    }
+
+    /** Returns whether it is done. */
+    boolean await(long nanos) throws InterruptedException {
+        return waiters.await(this::isDone, nanos);
+    }
+}
