@@ -5,15 +5,17 @@ import io.ngrid.spi.settings.Value;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local times that a cron expression selects. Minutes and hours are sets of bits.
+ * The local times that a cron expression selects. Minutes, hours and months are sets of bits.
  *
  * @param text the expression with single spaces; a macro is in lower case, and anything else in upper case
  * @param level the feature level from which all nodes can read the expression
- * @param lastYear no later year has a selected date
+ * @param days tests the two day fields
+ * @param years returns the first selected year from a given one, or -1 after the last
  * @param interval whether the expression describes an interval, as opposed to fixed times of the day
  */
 public record CronFields(
@@ -23,8 +25,9 @@ public record CronFields(
         int second,
         long minutes,
         long hours,
-        Predicate<LocalDate> dates,
-        int lastYear,
+        Predicate<LocalDate> days,
+        long months,
+        IntUnaryOperator years,
         boolean interval) {
     /** The parser for settings that have no dialect. */
     public static final Value<CronFields> VALUE = value(Dialect.UNIX);
@@ -45,12 +48,22 @@ public record CronFields(
         return Long.bitCount(hours) == 24;
     }
 
-    /** The first selected time that is not before the given one; null after the last year. */
+    /**
+     * The first selected time that is not before the given one; null after the last year. It skips whole years and months,
+     * because each schedule is examined every second, however distant its next time is.
+     */
     @Nullable
     LocalDateTime firstFrom(LocalDateTime start) {
         LocalDateTime time = start.truncatedTo(ChronoUnit.MINUTES).withSecond(second);
-        while (time.getYear() <= lastYear) {
-            if (!dates.test(time.toLocalDate())) {
+        while (true) {
+            int year = years.applyAsInt(time.getYear());
+            if (year < 0) {
+                return null;
+            } else if (year > time.getYear()) {
+                time = LocalDate.of(year, 1, 1).atTime(0, 0, second);
+            } else if (!has(months, time.getMonthValue())) {
+                time = time.toLocalDate().withDayOfMonth(1).plusMonths(1).atTime(0, 0, second);
+            } else if (!days.test(time.toLocalDate())) {
                 time = time.toLocalDate().plusDays(1).atTime(0, 0, second);
             } else if (!has(hours, time.getHour())) {
                 time = time.withMinute(0).plusHours(1);
@@ -60,7 +73,6 @@ public record CronFields(
                 return time;
             }
         }
-        return null;
     }
 
     private static boolean has(long bits, int value) {

@@ -4,7 +4,6 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Schedule.Dialect;
 import io.ngrid.spi.FeatureLevel;
 import java.time.LocalDate;
-import java.time.Year;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -90,12 +89,10 @@ final class CronParser {
         BitSet months = CronField.MONTH.values(fields[4], syntax);
         boolean everyYear = fields[6].equals("*");
         BitSet years = CronField.YEAR.values(fields[6], syntax);
-        Predicate<LocalDate> dates =
-                date -> (everyYear || years.get(date.getYear())) && months.get(date.getMonthValue()) && days.test(date);
         if ((everyYear ? IntStream.range(CYCLE_START, CYCLE_START + 28) : years.stream())
                 .noneMatch(year -> LocalDate.of(year, 1, 1)
                         .datesUntil(LocalDate.of(year + 1, 1, 1))
-                        .anyMatch(dates))) {
+                        .anyMatch(date -> months.get(date.getMonthValue()) && days.test(date)))) {
             throw new ConfigurationException("no year has that date");
         }
         boolean extended = dialect != Dialect.UNIX
@@ -108,8 +105,9 @@ final class CronParser {
                 seconds.nextSetBit(0),
                 minutes.toLongArray()[0],
                 hours.toLongArray()[0],
-                dates,
-                everyYear ? Year.MAX_VALUE : years.length() - 1,
+                days,
+                months.toLongArray()[0],
+                everyYear ? year -> year : years::nextSetBit,
                 (minutes.cardinality() > 1 && fields[1].matches(".*[-*/].*"))
                         || (hours.cardinality() > 1 && fields[2].matches(".*[*/].*"))
                         || hours.cardinality() == 24);

@@ -48,6 +48,12 @@ public record Occurrences(CronFields fields, ZoneId zone) {
                 return END;
             } else if (local != null && !fields.hasEveryHour() && local.isBefore(change.getDateTimeAfter())) {
                 return change.getInstant().toEpochMilli();
+            } else if (local != null
+                    && !change.getDateTimeAfter().isBefore(start)
+                    && change.getInstant().isBefore(local.toInstant(ZoneOffset.MAX))) {
+                // The change repeats no time before the start, so only the changes around the selected time matter. No
+                // zone reaches that time before the largest offset does.
+                return next(local.toInstant(ZoneOffset.MAX).toEpochMilli() - 1);
             } else {
                 from = change.getInstant();
                 offset = change.getOffsetAfter();

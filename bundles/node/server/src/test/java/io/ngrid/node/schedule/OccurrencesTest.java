@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,48 @@ class OccurrencesTest {
                         .map(due -> Instant.ofEpochMilli(due).toString()))
                 .containsExactly(
                         "2022-10-30T00:00:07Z", "2022-10-30T00:30:07Z", "2022-10-30T01:00:07Z", "2022-10-30T01:30:07Z");
+    }
+
+    /** The scheduler and the readers of its status all find their times with this search, several times a second. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 0 9 * * ? 2099         | UTC                 | 2027-01-04T09:00:00Z | 2099-01-01T09:00:00Z | 50
+            0 0 9 * * ? 2099         | Europe/Berlin       | 2027-01-04T09:00:00Z | 2099-01-01T08:00:00Z | 100
+            0 59 23 31 12 ? 2199     | Australia/Lord_Howe | 2027-01-04T09:00:00Z | 2199-12-31T12:59:00Z | 500
+            0 0 0 1 1 ? 2020,2199    | America/Havana      | 2027-01-04T09:00:00Z | 2199-01-01T05:00:00Z | 50
+            0 30 2 ? 3 1L 2099       | Europe/Berlin       | 2027-01-04T09:00:00Z | 2099-03-29T01:00:00Z | 500
+            0 30 2 ? 10 1L 2099      | Europe/Berlin       | 2027-01-04T09:00:00Z | 2099-10-25T00:30:00Z | 500
+            0 0,30 2 ? 10 1L 2099    | Europe/Berlin       | 2027-10-31T00:45:00Z | 2099-10-25T00:00:00Z | 500
+            0 0/30 2 ? 10 1L 2027/72 | Europe/Berlin       | 2027-10-31T00:45:00Z | 2027-10-31T01:00:00Z | 500
+            0 0 0 29 2 ?             | America/New_York    | 2096-03-01T00:00:00Z | 2104-02-29T05:00:00Z | 1000
+            0 0 0 ? 2 1#5            | Europe/Berlin       | 2088-03-01T00:00:00Z | 2128-02-28T23:00:00Z | 5000
+            0 0 9 * * ? 2020         | Europe/Berlin       | 2027-01-04T09:00:00Z |                      | 10
+            0 0 9 1 1 ? 2027         | Europe/Berlin       | 2027-01-04T09:00:00Z |                      | 100
+            0 0 9 29 2 ? 2024,2199   | Europe/Berlin       | 2027-04-01T09:00:00Z |                      | 200
+            """)
+    void distantOrMissingOccurrenceTakesFewSteps(String cron, ZoneId zone, Instant after, Instant next, int maxSteps) {
+        AtomicInteger steps = new AtomicInteger();
+        Occurrences times = new Occurrences(counting(CronParser.parse(cron, Dialect.QUARTZ), steps), zone);
+
+        assertThat(times.next(after.toEpochMilli())).isEqualTo(next == null ? Occurrences.END : next.toEpochMilli());
+        assertThat(steps).hasValueBetween(1, maxSteps);
+    }
+
+    private static CronFields counting(CronFields fields, AtomicInteger steps) {
+        return new CronFields(
+                fields.text(),
+                fields.dialect(),
+                fields.level(),
+                fields.second(),
+                fields.minutes(),
+                fields.hours(),
+                fields.days(),
+                fields.months(),
+                year -> {
+                    steps.incrementAndGet();
+                    return fields.years().applyAsInt(year);
+                },
+                fields.interval());
     }
 
     @Test
