@@ -17,9 +17,14 @@
   <properties>
     <activemq.version>6.2.8</activemq.version>
     <activemq5.version>5.19.2</activemq5.version>
+    <amqp-boot.version>4.2.0</amqp-boot.version>
+    <amqp-spring.version>7.1.0</amqp-spring.version>
     <artemis.version>2.57.0</artemis.version>
+    <jackson3.version>3.1.8</jackson3.version>
     <older-netty.version>4.1.130.Final</older-netty.version>
+    <spring-amqp.version>4.2.0</spring-amqp.version>
     <spring-boot.version>4.1.0</spring-boot.version>
+    <vertx.version>5.2.3</vertx.version>
     <!-- These tests spend much of their time waiting for timeouts. -->
     <ngrid.test.slowForks>3</ngrid.test.slowForks>
   </properties>
@@ -131,6 +136,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-amqp-client</artifactId>
+      <version>${vertx.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The brokers from which a backlog is moved. -->
     <dependency>
       <groupId>org.apache.activemq</groupId>
@@ -200,6 +211,35 @@
               <artifactItems>
                 <artifactItem><groupId>org.apache.activemq</groupId><artifactId>activemq-broker</artifactId><version>${activemq5.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.activemq</groupId><artifactId>activemq-client</artifactId><version>${activemq5.version}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- Spring Boot's starters for AMQP and Jackson need a newer Spring than Camel has, so DataSectionsTest loads them separately. -->
+          <execution>
+            <id>spring-amqp</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/spring-amqp</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${amqp-spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${amqp-spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${amqp-spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${amqp-spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${amqp-spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>${amqp-spring.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.amqp</groupId><artifactId>spring-amqp</artifactId><version>${spring-amqp.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.amqp</groupId><artifactId>spring-amqp-client</artifactId><version>${spring-amqp.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${amqp-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-amqp</artifactId><version>${amqp-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${amqp-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-jackson</artifactId><version>${amqp-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.apache.qpid</groupId><artifactId>protonj2-client</artifactId><version>${protonj2.version}</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson3.version}</version></artifactItem>
+                <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -33,6 +33,7 @@
       <Option label="true" value="true"/>
       <Option label="false" value="false"/>
     </AD>
+    <AD id="text.as.data" name="text.as.data" type="String" required="false" default="none" description="The queues and topics from which clients other than JMS receive text and JSON as a data section, which Spring AMQP and Vert.x need. * matches any characters. Allowed: patterns, none"/>
     <AD id="redelivery.delay" name="redelivery.delay" type="String" required="false" default="100ms" description="The delay after a message's second failed delivery. It doubles with each further one. Allowed: 0 to 1d"/>
     <AD id="redelivery.delay.max" name="redelivery.delay.max" type="String" required="false" default="30s" description="The limit up to which redelivery.delay doubles. Allowed: redelivery.delay to 1d"/>
     <AD id="redelivery.delay.first" name="redelivery.delay.first" type="String" required="false" default="0" description="The delay after a message's first failed delivery. The other redelivery keys do not affect it. Allowed: 0 to 1d"/>

@@ -66,6 +66,7 @@ public final class AmqpConfig {
     private final Duration redeliveryDelayMax;
     private final Duration redeliveryDelayFirst;
     private final boolean deduplicateByMessageId;
+    private final List<String> textAsData;
     private final boolean autoCreate;
     private final boolean strictAccess;
     private final Duration loginCheckInterval;
@@ -100,6 +101,7 @@ public final class AmqpConfig {
         redeliveryDelayMax = inRange("redelivery.delay.max", builder.redeliveryDelayMax, redeliveryDelay, DAY);
         redeliveryDelayFirst = inRange("redelivery.delay.first", builder.redeliveryDelayFirst, Duration.ZERO, DAY);
         deduplicateByMessageId = builder.deduplicateByMessageId;
+        textAsData = checkedPatterns("text.as.data", builder.textAsData);
         autoCreate = builder.autoCreate;
         strictAccess = builder.strictAccess;
         loginCheckInterval = inRange("login.check.interval", builder.loginCheckInterval, Duration.ZERO, DAY);
@@ -136,6 +138,17 @@ public final class AmqpConfig {
             throw invalid(key, Printable.duration(value), Printable.duration(min) + " to " + Printable.duration(max));
         }
         return value;
+    }
+
+    /** Refuses the syntax of other brokers, which would silently match nothing. */
+    static List<String> checkedPatterns(String key, List<String> patterns) {
+        for (String pattern : patterns) {
+            if (pattern.matches("(queue|topic):.*|(.*\\.)?[>#]")) {
+                throw new ConfigurationException(key + " = " + Printable.value(pattern)
+                        + " is not allowed: a pattern applies to queues and topics alike, and its only wildcard is *");
+            }
+        }
+        return patterns;
     }
 
     private static SettingException invalid(String key, Object value, String allowed) {
@@ -386,6 +399,17 @@ public final class AmqpConfig {
         return deduplicateByMessageId;
     }
 
+    /**
+     * Returns the addresses from which clients other than JMS receive text and JSON as a data section with a content type,
+     * instead of as an AMQP string. The key is {@code text.as.data}.
+     *
+     * @return patterns in which {@code *} stands for any text
+     * @since 1.11
+     */
+    public List<String> textAsData() {
+        return textAsData;
+    }
+
     /** Returns whether clients with the permission create queues and topics by using them. The key is {@code auto.create}. */
     public boolean autoCreate() {
         return autoCreate;
@@ -427,6 +451,7 @@ public final class AmqpConfig {
         private Duration redeliveryDelayMax = Duration.ofSeconds(30);
         private Duration redeliveryDelayFirst = Duration.ZERO;
         private boolean deduplicateByMessageId;
+        private List<String> textAsData = List.of();
         private boolean autoCreate = true;
         private boolean strictAccess;
         private Duration loginCheckInterval = Duration.ofSeconds(10);
@@ -665,6 +690,16 @@ public final class AmqpConfig {
         /** Sets {@code deduplicate.by.message.id}; see {@link AmqpConfig#deduplicateByMessageId()}. */
         public Builder deduplicateByMessageId(boolean value) {
             deduplicateByMessageId = value;
+            return this;
+        }
+
+        /**
+         * Sets {@code text.as.data}; see {@link AmqpConfig#textAsData()}.
+         *
+         * @since 1.11
+         */
+        public Builder textAsData(String... patterns) {
+            textAsData = List.of(patterns);
             return this;
         }
 

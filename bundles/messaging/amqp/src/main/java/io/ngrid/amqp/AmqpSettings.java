@@ -118,6 +118,16 @@ final class AmqpSettings {
                             .byDefault(DEFAULTS.deduplicateByMessageId())
                             .described("Whether a message without a deduplication property is deduplicated by its"
                                     + " message ID."),
+                    ConfigKey.<Builder, String[]>withoutComment(
+                                    "text.as.data",
+                                    PATTERNS.map(patterns -> patterns.toArray(String[]::new)),
+                                    Builder::textAsData)
+                            .byDefault("none")
+                            .within("patterns, `none`")
+                            .described(
+                                    "The queues and topics from which clients other than JMS receive text and JSON as a"
+                                            + " [data section](../jms/data-sections.md), which Spring AMQP and Vert.x need."
+                                            + " `*` matches any characters."),
                     ConfigKey.withoutComment("redelivery.delay", Value.DURATION, Builder::redeliveryDelay)
                             .byDefault(DEFAULTS.redeliveryDelay())
                             .within("`0` to `1d`")

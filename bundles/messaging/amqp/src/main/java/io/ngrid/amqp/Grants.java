@@ -1,7 +1,5 @@
 package io.ngrid.amqp;
 
-import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.Printable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,15 +39,10 @@ final class Grants {
                 : strict.getOrDefault(new Grant(role.toUpperCase(Locale.ROOT), permission), builtIn(role, permission));
     }
 
-    /** Returns a copy, after it has refused the syntax of other brokers, which would silently match nothing. */
+    /** Returns a copy, after it has checked the patterns. */
     Grants validated() {
-        lenient.forEach((grant, patterns) -> patterns.forEach(pattern -> {
-            if (pattern.matches("(queue|topic):.*|(.*\\.)?[>#]")) {
-                throw new ConfigurationException("role." + grant.role() + "."
-                        + lowerCase(grant.permission().name()) + " = " + Printable.value(pattern)
-                        + " is not allowed: a pattern applies to queues and topics alike, and its only wildcard is *");
-            }
-        }));
+        lenient.forEach((grant, patterns) -> AmqpConfig.checkedPatterns(
+                "role." + grant.role() + "." + lowerCase(grant.permission().name()), patterns));
         Grants copy = new Grants();
         copy.lenient.putAll(lenient);
         copy.strict.putAll(strict);

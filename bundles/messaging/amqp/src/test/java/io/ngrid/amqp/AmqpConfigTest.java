@@ -23,6 +23,7 @@ class AmqpConfigTest {
         AmqpConfig config = parse(Map.of("port", " "));
         assertThat(config.host()).isEqualTo("127.0.0.1");
         assertThat(config.port()).isEqualTo(5672);
+        assertThat(config.textAsData()).isEmpty();
         assertThat(config.patterns("admin", Permission.CREATE)).containsExactly("*");
         assertThat(config.patterns("manager", Permission.CONSUME)).containsExactly("*");
         assertThat(config.patterns("manager", Permission.CREATE)).isEmpty();
@@ -39,6 +40,7 @@ class AmqpConfigTest {
                 "lease", "2m",
                 "redelivery.delay", "0",
                 "auto.create", "FALSE",
+                "text.as.data", "invoices, news.*",
                 "tls.protocols", "TLSv1.3; TLSv1.2",
                 "role.eu.shop.send", "a/b, orders.*"));
         assertThat(config.port()).isEqualTo(AmqpConfig.OFF);
@@ -47,6 +49,7 @@ class AmqpConfigTest {
         assertThat(config.lease()).isEqualTo(Duration.ofMinutes(2));
         assertThat(config.redeliveryDelay()).isZero();
         assertThat(config.autoCreate()).isFalse();
+        assertThat(config.textAsData()).containsExactly("invoices", "news.*");
         assertThat(config.tlsProtocols()).containsExactly("TLSv1.3", "TLSv1.2");
         assertThat(config.patterns("eu.shop", Permission.SEND)).containsExactly("a/b", "orders.*");
     }
@@ -70,6 +73,7 @@ class AmqpConfigTest {
         "role.a.read,*,role.a.read is not a setting",
         "role.a.send,topic:news,role.a.send = topic:news is not allowed",
         "role.a.send,sales.>,only wildcard",
+        "text.as.data,topic:news,text.as.data = topic:news is not allowed",
         "port,65536,port = 65536 is not allowed",
         "port,-1,port = -1 is not allowed",
         "insecure,yes,'allowed: true, false'",

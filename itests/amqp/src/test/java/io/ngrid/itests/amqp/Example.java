@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ final class Example {
     static final String CAMEL = "jms/camel.md";
     static final String SPRING = "jms/spring.md";
     static final String OTHER_LANGUAGES = "jms/other-languages.md";
+    static final String DATA_SECTIONS = "jms/data-sections.md";
     static final String QPID_JMS = "jms/qpid-jms.md";
     static final String JNDI = "jms/jndi.md";
     static final String ACTIVEMQ = "jms/activemq.md";
@@ -44,6 +46,11 @@ final class Example {
 
     /** Compiles the example with this class, and returns the command that runs it. */
     static List<String> java(String page, String type, String... arguments) throws IOException {
+        return java(ClientLibrary.testClassPath(), page, type, arguments);
+    }
+
+    /** The same with other libraries than those of the test. */
+    static List<String> java(List<Path> libraries, String page, String type, String... arguments) throws IOException {
         List<String> sources = blocks(page, "java").stream()
                 .filter(block -> block.contains("public class " + type + " "))
                 .toList();
@@ -54,14 +61,16 @@ final class Example {
             "-Xlint:deprecation",
             "-Werror",
             "-cp",
-            System.getProperty("java.class.path"),
+            Program.join(libraries),
             "-d",
             source.getParent().toString(),
             source.toString()
         };
         int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, options);
         assertThat(status).as(messages.toString(StandardCharsets.UTF_8)).isZero();
-        return Program.java(source.getParent(), "com.example." + type, arguments);
+        List<Path> classPath = new ArrayList<>(List.of(source.getParent()));
+        classPath.addAll(libraries);
+        return Program.java(classPath, "com.example." + type, arguments);
     }
 
     /** The output that a page shows for the example with this class: the next block of text. */

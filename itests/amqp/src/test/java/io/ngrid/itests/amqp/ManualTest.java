@@ -19,6 +19,7 @@ class ManualTest {
         assertThat(classes(Example.SELECTORS)).containsExactly("Selectors");
         assertThat(classes(Example.CAMEL)).containsExactly("CamelRoutes");
         assertThat(classes(Example.SPRING)).containsExactly("Greeter");
+        assertThat(classes(Example.DATA_SECTIONS)).containsExactly("SpringLedger", "VertxLedger");
         assertThat(classes(Example.QPID_JMS)).isEmpty();
         assertThat(classes(Example.JNDI)).containsExactly("Lookup");
         assertThat(classes(Example.ACTIVEMQ)).isEmpty();
@@ -34,6 +35,11 @@ class ManualTest {
                 .toList();
         assertThat(jars).hasSizeGreaterThan(3);
         assertThat(System.getProperty("java.class.path")).contains(jars);
+
+        String pom = Files.readString(Path.of("pom.xml"));
+        assertThat(Example.page(Example.DATA_SECTIONS))
+                .contains("spring-boot-starter-amqp:" + pom.replaceAll("(?s).*<amqp-boot.version>([^<]+).*", "$1`"))
+                .contains("vertx-amqp-client:" + pom.replaceAll("(?s).*<vertx.version>([^<]+).*", "$1`"));
 
         String rhea = Files.readString(Path.of("package.json")).replaceAll("(?s).*\"rhea\": \"([^\"]+)\".*", "$1");
         assertThat(Example.page(Example.OTHER_LANGUAGES)).contains("npm install rhea@" + rhea + "`");

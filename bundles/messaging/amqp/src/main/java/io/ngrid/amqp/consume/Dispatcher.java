@@ -7,6 +7,7 @@ import io.ngrid.amqp.grid.NodeAccess;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.link.ServerTime;
+import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.NGridException;
@@ -72,6 +73,9 @@ final class Dispatcher {
     private final PrefetchWindow window;
     private final IdleDrain idleDrain;
 
+    /** Whether {@code text.as.data} applies. A JMS client needs no conversion, and would pass the converted form on. */
+    private final boolean textAsData;
+
     /** Completes when the next read may start: the previous one has been processed, or the awaited settlements have ended. */
     private CompletableFuture<?> reading = DONE;
 
@@ -109,6 +113,8 @@ final class Dispatcher {
         this.leases = leases;
         this.settler = settler;
         this.paused = paused;
+        this.textAsData = !client.dialect().isJms()
+                && Addresses.covers(client.config().textAsData(), Addresses.toAddress(feed.address()));
         this.window = new PrefetchWindow(
                 client.loop(link),
                 client.dialect(),
@@ -487,7 +493,7 @@ final class Dispatcher {
 
     private void send(Message message, @Nullable Lease lease) {
         if (!closed) {
-            outbox.add(message, lease);
+            outbox.add(textAsData ? message.withTextAsData(feed.codec()) : message, lease);
             wake();
         }
     }

@@ -5,7 +5,9 @@ import io.ngrid.api.Names;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.gateway.Wildcards;
 import io.ngrid.spi.settings.Escapes;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between AMQP addresses of any length and the names of queues and topics; see {@link Escapes}. */
 public final class Addresses {
     private static final Pattern BROKER_PREFIX = Pattern.compile("(?s)(queue|topic)://(.+)");
+    private static final Pattern ESCAPE = Pattern.compile("_x[0-9A-F]{2,4}_");
 
     /** An address without the prefix that has given its kind. */
     public record Unprefixed(String address, boolean topic) {}
@@ -39,6 +42,19 @@ public final class Addresses {
     /** See {@link Escapes#toAddress}. */
     public static String toAddress(String name) {
         return Escapes.toAddress(name);
+    }
+
+    /** Whether a pattern of the server's configuration matches an address. The pattern may also have the form of a name. */
+    public static boolean covers(List<String> patterns, String address) {
+        return patterns.stream()
+                .anyMatch(pattern -> Wildcards.matches(pattern, address) || matchesListedName(pattern, address));
+    }
+
+    /** A wildcard alone must not match an escape, or {@code orders_*} would grant {@code orders/eu}. */
+    private static boolean matchesListedName(String pattern, String address) {
+        return pattern.contains("*")
+                ? ESCAPE.matcher(pattern).find() && Wildcards.matches(pattern, toName(address))
+                : !pattern.isEmpty() && toName(pattern).equals(toName(address));
     }
 
     /**

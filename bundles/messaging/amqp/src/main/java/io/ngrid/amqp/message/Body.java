@@ -20,7 +20,7 @@ import org.apache.qpid.protonj2.types.transport.AmqpError;
 /** The body of a message as the payload of an element, for a codec other than {@code ngrid.amqp}. */
 final class Body {
     private static final String JAVA_OBJECT = "application/x-java-serialized-object";
-    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*+charset=\"?([\\w.:+-]++)");
+    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*+charset=\"?([\\w.:+-]++)\"?");
 
     final byte[] payload;
 
@@ -56,6 +56,28 @@ final class Body {
 
     static boolean isTextCodec(String codec) {
         return codec.equals("string") || codec.equals("json");
+    }
+
+    /** See {@link Message#withTextAsData}. A content type of the sender stays, because it can be more specific. */
+    static Sections textAsData(Sections sections, String codec) {
+        boolean text = isText(sections);
+        if (!text && !isTextCodec(codec)) {
+            return sections;
+        }
+        byte[] content;
+        try {
+            content = Attachment.payload(sections.bytes(), contents(sections, codec));
+        } catch (Refusal e) { // an application can attach any message to an element
+            return sections;
+        }
+        String type = codec.equals("json") ? "application/json" : "text/plain; charset=utf-8";
+        if (sections.fields(Section.PROPERTIES)[Section.CONTENT_TYPE] instanceof String sent && !sent.isBlank()) {
+            // An AMQP string is in UTF-8, whatever its sender has declared.
+            type = text ? CHARSET.matcher(sent).replaceAll("; charset=utf-8") : sent;
+        }
+        List<byte[]> fields = sections.encodedFields(Section.PROPERTIES, Section.CONTENT_TYPE + 1);
+        fields.set(Section.CONTENT_TYPE, Encoded.symbol(type));
+        return sections.withData(content).with(Section.PROPERTIES, fields);
     }
 
     private static List<Gap> contents(Sections sections, String codec) {

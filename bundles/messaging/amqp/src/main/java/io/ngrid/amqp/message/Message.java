@@ -129,6 +129,11 @@ public final class Message implements Selectable {
         return new Message(marked, origin, untyped, expired);
     }
 
+    /** Returns this message with a data section and a content type, if its body is text or the queue's codec stores text. */
+    public Message withTextAsData(String codec) {
+        return new Message(Body.textAsData(sections, codec), origin, untyped, expired);
+    }
+
     /** The {@linkplain Digests#of digest} of the origin with which the message was stored, if any. */
     public @Nullable UUID origin() {
         return origin;

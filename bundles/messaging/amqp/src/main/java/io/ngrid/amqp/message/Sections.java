@@ -131,6 +131,12 @@ final class Sections {
                 section, Encoded.section(section.code, section.isMap() ? Encoded.map(items) : Encoded.list(items)));
     }
 
+    /** Replaces or adds the body, as one data section. */
+    Sections withData(byte[] content) {
+        Sections changed = splice(Section.DATA, Encoded.section(Section.DATA.code, Encoded.binary(content)));
+        return new Sections(changed.bytes, changed.starts, Section.DATA);
+    }
+
     /** Replaces or adds an application property, or removes it if the encoded value is null. */
     Sections withProperty(String name, byte @Nullable [] value) {
         List<byte[]> entries = encodedEntries(Section.APPLICATION_PROPERTIES);

@@ -1,17 +1,17 @@
 package io.ngrid.amqp.server;
 
+import static io.ngrid.amqp.message.Addresses.covers;
+
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.link.Rights;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.api.Printable;
-import io.ngrid.spi.gateway.Wildcards;
 import io.ngrid.spi.settings.Value;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
 /**
@@ -20,8 +20,6 @@ import org.apache.qpid.protonj2.types.transport.AmqpError;
  * @param notices collects the uses of rules that {@code strict.access} would end
  */
 record Access(Login login, AmqpConfig config, AccessNotices notices) implements Rights {
-    private static final Pattern ESCAPE = Pattern.compile("_x[0-9A-F]{2,4}_");
-
     boolean allowsAnything() {
         return login.roles().stream()
                 .anyMatch(role -> Arrays.stream(Permission.values())
@@ -86,17 +84,5 @@ record Access(Login login, AmqpConfig config, AccessNotices notices) implements 
 
     private static String key(String role, Permission permission) {
         return "role." + role + "." + Value.word(permission);
-    }
-
-    private static boolean covers(List<String> patterns, String address) {
-        return patterns.stream()
-                .anyMatch(pattern -> Wildcards.matches(pattern, address) || matchesListedName(pattern, address));
-    }
-
-    /** A wildcard alone must not match an escape, or {@code orders_*} would grant {@code orders/eu}. */
-    private static boolean matchesListedName(String pattern, String address) {
-        return pattern.contains("*")
-                ? ESCAPE.matcher(pattern).find() && Wildcards.matches(pattern, Addresses.toName(address))
-                : !pattern.isEmpty() && Addresses.toName(pattern).equals(Addresses.toName(address));
     }
 }

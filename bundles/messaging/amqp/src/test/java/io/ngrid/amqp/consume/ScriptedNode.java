@@ -51,7 +51,7 @@ final class ScriptedNode implements NodeAccess {
                 (proxy, startRenewal, arguments) -> renewals.get());
         Object renewingQueue = Stubs.of(DistributedQueue.class, (resume, arguments) -> renewable);
         return Stubs.of(Feed.class, (method, arguments) -> switch (method) {
-            case "name" -> queueName;
+            case "name", "address" -> queueName;
             case "topic" -> "";
             case "queue" -> renewingQueue;
             case "lag" -> Stubs.NOTHING;
