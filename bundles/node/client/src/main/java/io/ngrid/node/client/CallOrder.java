@@ -9,6 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +114,7 @@ public final class CallOrder {
             if (!names.isEmpty()) {
                 awaitIfBacklogged(client, entry);
             }
-            awaitRelease(client);
+            awaitRelease(client, operation.remainingNanos());
             operation.defer();
         }
         boolean waits;
@@ -181,7 +184,7 @@ public final class CallOrder {
     }
 
     /** A release usually runs on the completion lane. A caller in a tight loop could keep it busy forever, so that no call would complete. */
-    private void awaitRelease(GridClient client) {
+    private void awaitRelease(GridClient client, long nanos) {
         CompletableFuture<Boolean> end;
         synchronized (this) {
             if (releasing == null || releasing == Thread.currentThread() || ClusterCalls.mustNotBlock(client)) {
@@ -189,7 +192,13 @@ public final class CallOrder {
             }
             end = released();
         }
-        var unused = end.join();
+        try {
+            var unused = end.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The operation is held like any other, and then times out.
+        }
     }
 
     private CompletableFuture<Boolean> released() {
@@ -249,7 +258,11 @@ public final class CallOrder {
                 }
             }
             if (entry.failure() != null || (entry.isReady() && Collections.disjoint(held, entry.keys))) {
-                entry.sendOrFail();
+                try {
+                    entry.sendOrFail();
+                } catch (RuntimeException e) { // its caller has returned, and the later operations must not wait forever
+                    entry.operation.fail(e);
+                }
                 remove(kept, entry);
             } else {
                 held.addAll(entry.keys);

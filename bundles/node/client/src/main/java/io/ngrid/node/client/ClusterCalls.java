@@ -341,7 +341,7 @@ public final class ClusterCalls {
                 : ProvisionalParts.encode(target, isKey, level, encoder);
     }
 
-    /** Throws only if the cluster rejects the creation, or the node is closed. Preserves the interrupt flag. */
+    /** Throws if the creation fails for another reason than an outage. Preserves the interrupt flag. */
     private boolean createIfAvailable() {
         if (creation.classes.isRecordedLocally()) {
             return true;

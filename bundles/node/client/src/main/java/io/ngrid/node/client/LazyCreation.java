@@ -121,8 +121,8 @@ final class LazyCreation {
             if (created || attempt != null) {
                 return attempt == null ? List.of() : List.of(attempt);
             }
-            result = List.of(
-                    new Prerequisite(client.order())); // the last allocation, so that a failure changes nothing [D5]
+            // This is the last allocation, so that a failure changes nothing [D5].
+            result = List.of(new Prerequisite(client.order()));
             attempt = result.get(0);
         }
         try {

@@ -444,6 +444,8 @@ class ClusterQueueTest {
                 .cause()
                 .isInstanceOfSatisfying(
                         CodecException.class, e -> assertThat(e.decoded()).isEqualTo(List.of("a", "c", "e")));
+        queue.add("shows the handle that its elements are small");
+        assertThat(reader.drainTo(new ArrayList<>())).isOne();
         queue.offerAll(batch);
         List<String> drained = new ArrayList<>();
         assertThatThrownBy(() -> reader.drainTo(drained)).isInstanceOfSatisfying(CodecException.class, e -> {

@@ -8,6 +8,7 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DrainException;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.Application;
@@ -70,7 +71,28 @@ class QueueDrainTest {
     }
 
     @Test
+    void reportsItsProgressIfALaterPollIsNotExecuted() {
+        List<String> moved = new ArrayList<>();
+        NoQuorumException outage = new NoQuorumException("not executed");
+        QueueDrain.Source<String> source = max -> {
+            if (!moved.isEmpty()) {
+                throw outage;
+            }
+            return new QueueDrain.Taken<>(List.of("1"), null);
+        };
+        QueueDrain<String> drain = new QueueDrain<>("q", source, new QueueDrain.BatchSize(), moved);
+
+        assertThatThrownBy(() -> drain.run(9))
+                .isInstanceOf(DrainException.class)
+                .hasMessageStartingWith("1 elements were moved")
+                .hasCause(outage);
+        assertThatThrownBy(() -> drain.run(9)).as("this run has moved nothing").isSameAs(outage);
+    }
+
+    @Test
     void exceptionCarriesElementsThatTargetRejects() {
+        queue.add("shows the handle that its elements are small");
+        assertThat(queue.drainTo(new ArrayList<>())).isOne();
         queue.addAll(List.of("1", "2", "no", "4"));
         List<String> rejecting = new ArrayList<>() {
             @Override
