@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.RouteError;
@@ -27,6 +28,12 @@ final class Candidate implements ClusterSingleton {
     private final ClusteredRoutes routes;
     private final Duration grace;
 
+    /**
+     * Held from {@link #start} to the end of {@link #stop}, and shared by the candidates of the view. A lost lock can return
+     * while its routes are stopping. A policy that has not been notified yet would then leave its consumer suspended.
+     */
+    private final ReentrantLock term;
+
     private volatile @Nullable Runnable unregister;
     private volatile @Nullable Thread withdrawal;
     private volatile @Nullable HeldLock lock;
@@ -36,10 +43,11 @@ final class Candidate implements ClusterSingleton {
     /** Whether the current call of {@link #stop} was interrupted. Only the singleton's thread uses it. */
     private boolean interrupted;
 
-    Candidate(NamespaceView view, Duration grace) {
+    Candidate(NamespaceView view, ReentrantLock term, Duration grace) {
         this.view = view;
         this.camel = view.getCamelContext();
-        this.routes = new ClusteredRoutes(camel, view.getNamespace());
+        this.routes = new ClusteredRoutes(view);
+        this.term = term;
         this.grace = grace;
     }
 
@@ -80,13 +88,15 @@ final class Candidate implements ClusterSingleton {
     }
 
     @Override
-    public void start(HeldLock acquired) {
+    public void start(HeldLock acquired) throws InterruptedException {
+        term.lockInterruptibly();
         if (withdrawal != null || camel.isStopping() || view.withdrawIfSuspended()) {
             acquired.close();
             return;
         }
         lock = acquired;
         running = true;
+        acquired.onLost(view::haltConsumers); // stop comes too late if this thread is waiting for Camel
         List<RouteError> earlier = routes.startErrors();
         announce(routes::awaitAdditions);
         listenerNotified();
@@ -101,22 +111,32 @@ final class Candidate implements ClusterSingleton {
 
     @Override
     public void stop() throws TimeoutException {
-        if (!running) {
+        if (!term.isHeldByCurrentThread()) {
             return;
         }
+        try {
+            if (running) {
+                stopRoutes();
+            }
+        } finally {
+            lock = null;
+            term.unlock();
+        }
+    }
+
+    private void stopRoutes() throws TimeoutException {
         long begin = System.nanoTime();
         running = false;
         interrupted = false;
-        try {
-            announce(() -> {});
-            if (mayStartLate()) {
-                await(() -> !mayStartLate(), begin);
-                announce(() -> {});
-            }
-            await(routes::areIdle, begin);
-        } finally {
-            lock = null;
+        if (lock().filter(HeldLock::isHeld).isEmpty()) {
+            view.haltConsumers(); // a consumer may have been starting during the callback
         }
+        announce(() -> {});
+        if (mayStartLate()) {
+            await(() -> !mayStartLate(), begin);
+            announce(() -> {});
+        }
+        await(routes::areIdle, begin);
     }
 
     private boolean mayStartLate() {

@@ -16,8 +16,9 @@ import org.apache.camel.support.cluster.AbstractCamelClusterService;
  * {@code CamelContext.addService}, and give the routes a {@code ClusteredRoutePolicy} or a {@code master:} endpoint.
  *
  * <p>A context leads a namespace while it holds the lock {@code camel.NAMESPACE}. It starts without a quorum, and
- * releases the lock only after its routes have stopped and their exchanges have ended. A view knows only its local
- * member, so it reports no leader while another context leads.
+ * releases the lock only after its routes have stopped and their exchanges have ended. If the lock is lost, the
+ * routes stop taking messages immediately. A view knows only its local member, so it reports no leader while another
+ * context leads.
  *
  * <p>This class is thread-safe. In OSGi, use {@link OsgiClusterService}, which survives restarts of the node.
  *
@@ -27,6 +28,7 @@ public class NGridClusterService extends AbstractCamelClusterService<CamelCluste
     private final SingletonHost host;
     private final Map<String, NamespaceView> views = new ConcurrentHashMap<>();
     private final ContextEvents events = new ContextEvents(views.values());
+    private final StartGuard guard = new StartGuard(views.values());
     private volatile Duration lease = DistributedLock.DEFAULT_LEASE;
 
     /**
@@ -98,6 +100,7 @@ public class NGridClusterService extends AbstractCamelClusterService<CamelCluste
     @Override
     protected void doStart() throws Exception {
         getCamelContext().getManagementStrategy().addEventNotifier(events);
+        getCamelContext().addLifecycleStrategy(guard);
         super.doStart();
     }
 
@@ -108,6 +111,7 @@ public class NGridClusterService extends AbstractCamelClusterService<CamelCluste
         for (NamespaceView view : views.values()) {
             view.awaitWithdrawal();
         }
+        getCamelContext().getLifecycleStrategies().remove(guard);
     }
 
     @Override

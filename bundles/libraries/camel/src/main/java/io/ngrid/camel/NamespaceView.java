@@ -4,6 +4,7 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.Names;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ExtendedStartupListener;
+import org.apache.camel.Route;
 import org.apache.camel.cluster.CamelClusterEventListener;
 import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.cluster.CamelClusterService;
@@ -27,6 +29,7 @@ final class NamespaceView extends AbstractCamelClusterView implements ExtendedSt
     private final Supplier<Duration> lease;
     private final CamelClusterMember local = new LocalMember();
     private final ViewListeners listeners = new ViewListeners(this);
+    private final ReentrantLock term = new ReentrantLock();
 
     /** Held while the listeners start or stop routes, which deadlocks if Camel stops the same routes. */
     private final ReentrantLock announcing = new ReentrantLock();
@@ -81,7 +84,7 @@ final class NamespaceView extends AbstractCamelClusterView implements ExtendedSt
         synchronized (candidates) {
             if (current == null && isRunAllowed() && users.get() > 0) {
                 candidates.removeIf(Candidate::hasEnded);
-                Candidate candidate = new Candidate(this, shutdownGrace());
+                Candidate candidate = new Candidate(this, term, shutdownGrace());
                 current = candidate; // before the registration, because the candidate can start immediately
                 candidates.add(candidate);
                 try {
@@ -143,9 +146,37 @@ final class NamespaceView extends AbstractCamelClusterView implements ExtendedSt
         try {
             if (!getCamelContext().isStopping()) {
                 listeners.notifyAll(preparation);
+                if (!local.isLeader()) {
+                    new ClusteredRoutes(this).stopRemaining();
+                }
             }
         } finally {
             announcing.unlock();
+        }
+    }
+
+    /**
+     * Makes the routes take no further message, without waiting. An announcement is too late for that, because Camel stops
+     * one route of a context at a time, and waits for its exchanges. Each consumer gets a thread, because it can block too.
+     */
+    void haltConsumers() {
+        List<Runnable> halts = new ArrayList<>(new ClusteredRoutes(this).suspensions());
+        halts.addAll(listeners.masterNotifications());
+        if (local.isLeader()) { // a late callback must not halt the consumers of the next lock
+            return;
+        }
+        for (Runnable halt : halts) {
+            Thread thread = new Thread(halt, "ngrid-camel-halt-" + getNamespace());
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    /** Fails if an announcement is about to start a route whose lock has been lost meanwhile. */
+    void checkStart(Route route) {
+        if (announcing.isHeldByCurrentThread() && !local.isLeader() && new ClusteredRoutes(this).follows(route)) {
+            throw new IllegalStateException("the route " + route.getId() + " does not start, because its context no"
+                    + " longer leads the namespace " + getNamespace() + ". It starts when the lock returns");
         }
     }
 

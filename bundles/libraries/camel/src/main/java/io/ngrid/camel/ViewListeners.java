@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ViewListeners {
     private static final Logger LOG = LoggerFactory.getLogger(ViewListeners.class);
+    private static final String MASTER_PACKAGE = "org.apache.camel.component.master.";
 
     /** Its second parameter is an {@link Optional} in Camel 3, and a nullable member in Camel 4. */
     private static final Method CHANGED = Stream.of(Leadership.class.getMethods())
@@ -37,11 +38,8 @@ final class ViewListeners {
     void add(CamelClusterEventListener listener, boolean started) {
         if (listener instanceof Leadership leadership) {
             listeners.add(leadership);
-            boolean outdated = started;
-            while (outdated) { // a concurrent notification of a later state may have overtaken this one
-                Optional<CamelClusterMember> leader = view.getLeader();
-                notify(leadership, leader);
-                outdated = !leader.equals(view.getLeader());
+            if (started) {
+                notifyUntilCurrent(leadership);
             }
         }
         if (started && listener instanceof Membership membership) {
@@ -58,6 +56,23 @@ final class ViewListeners {
         List<Leadership> selected = List.copyOf(listeners);
         preparation.run();
         selected.forEach(listener -> notify(listener, view.getLeader()));
+    }
+
+    /** A {@code master:} route stops its own consumer, without the lock of its context, so any thread may notify it. */
+    List<Runnable> masterNotifications() {
+        return listeners.stream()
+                .filter(listener -> listener.getClass().getName().startsWith(MASTER_PACKAGE))
+                .<Runnable>map(listener -> () -> notifyUntilCurrent(listener))
+                .toList();
+    }
+
+    /** Repeats the notification, because a concurrent one of a later state may have overtaken it. */
+    private void notifyUntilCurrent(Leadership listener) {
+        Optional<CamelClusterMember> leader;
+        do {
+            leader = view.getLeader();
+            notify(listener, leader);
+        } while (!leader.equals(view.getLeader()));
     }
 
     private void notify(Leadership listener, Optional<CamelClusterMember> leader) {

@@ -1,5 +1,6 @@
 package io.ngrid.camel;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,24 +16,32 @@ import io.ngrid.testkit.Timeouts;
 import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Producer;
 import org.apache.camel.Route;
+import org.apache.camel.ServiceStatus;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.cluster.CamelClusterEventListener.Leadership;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.impl.engine.DefaultShutdownStrategy;
+import org.apache.camel.spi.RouteController;
 import org.apache.camel.spi.RoutePolicy;
 import org.apache.camel.support.DefaultConsumer;
 import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.RoutePolicySupport;
+import org.apache.camel.support.ScheduledPollConsumer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -195,6 +205,159 @@ class ClusterServiceTest {
 
         assertThat(stop).succeedsWithin(Timeouts.HANG);
         second.awaitWork();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POLICY, jobs", "POLICY, other", "MASTER, jobs", "MASTER, other"})
+    void aRouteTakesNothingWithoutItsLockWhileAnotherStopsSlowly(Style style, String namespace) throws Exception {
+        Site slow = slowSite();
+        AtomicInteger taken = new AtomicInteger();
+        AtomicInteger ticks = new AtomicInteger();
+        RouteBuilder.addRoutes(slow.camel, routes -> {
+            style.from(routes, namespace, "timer:quick?period=10&delay=0").process(exchange -> taken.incrementAndGet());
+            routes.from("timer:clock?period=10&delay=0").process(exchange -> ticks.incrementAndGet());
+        });
+        slow.start().awaitWork();
+        eventually().until(() -> taken.get() > 0);
+
+        occupyCamel(slow);
+        if (!namespace.equals(NAMESPACE)) {
+            breakLock(slow, namespace);
+        }
+
+        eventually().alias("20 ticks without an exchange").until(() -> {
+            int before = taken.get();
+            int end = ticks.get() + 20;
+            eventually().until(() -> ticks.get() > end);
+            return taken.get() == before;
+        });
+        int before = taken.get();
+        slow.unblock();
+        eventually().until(() -> taken.get() > before);
+    }
+
+    @Test
+    void aBatchEndsWithItsLockWhileAnotherRouteStopsSlowly(@TempDir Path inbox) throws Exception {
+        Files.writeString(inbox.resolve("a"), "tea");
+        Files.writeString(inbox.resolve("b"), "milk");
+        Site slow = slowSite();
+        AtomicInteger taken = new AtomicInteger();
+        CompletableFuture<Void> gate = new CompletableFuture<Void>().orTimeout(Timeouts.HANG.toSeconds(), SECONDS);
+        RouteBuilder.addRoutes(
+                slow.camel,
+                routes -> Style.POLICY
+                        .from(routes, "files", "file:" + inbox + "?delete=true&initialDelay=0")
+                        .routeId("files")
+                        .process(exchange -> {
+                            taken.incrementAndGet();
+                            gate.join();
+                        }));
+        slow.start().awaitWork();
+        eventually().until(() -> taken.get() == 1);
+        var consumer = (ScheduledPollConsumer) slow.camel.getRoute("files").getConsumer();
+
+        occupyCamel(slow);
+        breakLock(slow, "files");
+        eventually().until(consumer::isSuspended);
+        gate.complete(null);
+
+        eventually().until(() -> !consumer.isPolling());
+        assertThat(taken).hasValue(1);
+        slow.unblock();
+        eventually().until(() -> taken.get() == 2);
+    }
+
+    @Test
+    void aRouteKeepsRunningWhenAnotherNamespaceIsLost() throws Exception {
+        Site site = site(Style.POLICY);
+        RouteBuilder.addRoutes(
+                site.camel,
+                routes -> Style.POLICY.from(routes, "other", "timer:other").log("unused"));
+        site.start().awaitWork();
+        Consumer consumer = site.camel.getRoute(Site.ROUTE).getConsumer();
+
+        long broken = breakLock(site, "other");
+        eventually()
+                .until(() -> site.service
+                        .heldLock("other")
+                        .filter(lock -> lock.token() > broken)
+                        .isPresent());
+
+        site.awaitWork();
+        assertThat(site.camel.getRoute(Site.ROUTE).getConsumer()).isSameAs(consumer);
+    }
+
+    @Test
+    void aRouteDoesNotStartIfItsLockIsLostWhileAnotherStopsSlowly() throws Exception {
+        Site slow = slowSite();
+        ClusteredRoutePolicy policy = ClusteredRoutePolicy.forNamespace("late");
+        List<Long> starts = new CopyOnWriteArrayList<>();
+        RoutePolicy recorder = new RoutePolicySupport() {
+            @Override
+            public void onStart(Route route) {
+                starts.add(slow.service.heldLock("late").map(HeldLock::token).orElse(0L));
+            }
+        };
+        RouteBuilder.addRoutes(
+                slow.camel,
+                routes ->
+                        routes.from("timer:late").routePolicy(policy, recorder).log("unused"));
+        try (HeldLock elsewhere =
+                node.lock("camel.late").tryAcquire(Timeouts.HANG).orElseThrow()) {
+            occupyCamel(slow.start().awaitWork());
+        }
+        eventually().until(policy::isLeader);
+
+        long broken = breakLock(slow, "late");
+        slow.unblock();
+
+        eventually().until(() -> !starts.isEmpty());
+        assertThat(starts).allMatch(token -> token > broken);
+    }
+
+    /** The second policy must still learn of the loss, because its consumer stays suspended otherwise. */
+    @Test
+    void aRouteRunsAgainIfTheLockReturnsWhileAnotherStopsSlowly() throws Exception {
+        Site slow = slowSite();
+        slow.service.setLease(Duration.ofSeconds(5));
+        AtomicInteger taken = new AtomicInteger();
+        RouteBuilder.addRoutes(
+                slow.camel,
+                routes -> Style.POLICY
+                        .from(routes, NAMESPACE, "timer:quick?period=10&delay=0")
+                        .process(exchange -> taken.incrementAndGet()));
+        CamelClusterView view = slow.start().awaitWork().service.getView(NAMESPACE);
+        eventually().until(() -> taken.get() > 0);
+        occupyCamel(slow);
+        long broken = slow.lock().token();
+
+        view.stop();
+        view.start();
+        eventually().until(() -> ((NodeView) node).locks().stream().anyMatch(lock -> lock.token() > broken));
+        int before = taken.get();
+        slow.unblock();
+
+        eventually().until(() -> taken.get() > before);
+    }
+
+    /** A policy stops only the routes that it has started. */
+    @Test
+    void aRouteThatWasStartedManuallyStopsWithTheOthers() throws Exception {
+        Site site = site(Style.POLICY);
+        RouteBuilder.addRoutes(
+                site.camel,
+                routes -> Style.POLICY
+                        .from(routes, NAMESPACE, "timer:manual")
+                        .routeId("manual")
+                        .autoStartup(false)
+                        .log("unused"));
+        RouteController controller = site.start().awaitWork().camel.getRouteController();
+        controller.startRoute("manual");
+
+        long broken = breakLock(site, NAMESPACE);
+
+        eventually().until(() -> tokens.get(tokens.size() - 1) > broken);
+        assertThat(controller.getRouteStatus("manual")).isEqualTo(ServiceStatus.Stopped);
     }
 
     @Test
@@ -375,6 +538,31 @@ class ClusterServiceTest {
         Site site = new Site(node, style, namespace, tokens);
         sites.add(site);
         return site;
+    }
+
+    /** Camel waits for the exchanges of this site for longer than the test does. */
+    private Site slowSite() throws Exception {
+        Site site = site(Style.POLICY);
+        site.camel.getShutdownStrategy().setTimeout(Duration.ofHours(1).toSeconds());
+        return site;
+    }
+
+    /** Returns when Camel waits for a blocked exchange, and so can neither stop nor start another route. */
+    private void occupyCamel(Site site) {
+        site.block();
+        breakLock(site, NAMESPACE);
+        var strategy = (DefaultShutdownStrategy) site.camel.getShutdownStrategy();
+        eventually().until(() -> strategy.getCurrentShutdownTaskFuture() != null);
+    }
+
+    /** Returns the token of the lock, when the site knows that it is lost. */
+    private long breakLock(Site site, String namespace) {
+        HeldLock lock = eventually()
+                .until(() -> site.service.heldLock(namespace), Optional::isPresent)
+                .orElseThrow();
+        ((NodeView) node).breakLock(lock.name(), lock.token());
+        eventually().until(() -> !lock.isHeld());
+        return lock.token();
     }
 
     private void assertKeepsTheLock(Site site) throws InterruptedException {

@@ -14,6 +14,7 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.apache.camel.model.RouteDefinition;
 
 /** A Camel context with one clustered route, whose exchanges can be blocked. */
 final class Site {
@@ -21,7 +22,13 @@ final class Site {
 
     enum Style {
         POLICY,
-        MASTER
+        MASTER;
+
+        RouteDefinition from(RouteBuilder routes, String namespace, String uri) throws Exception {
+            return this == MASTER
+                    ? routes.from("master:" + namespace + ":" + uri)
+                    : routes.from(uri).routePolicy(ClusteredRoutePolicy.forNamespace(namespace));
+        }
     }
 
     final CamelContext camel = new DefaultCamelContext();
@@ -41,13 +48,11 @@ final class Site {
         service.setLease(Duration.ofMinutes(30)); // only a release lets another context take over
         camel.getShutdownStrategy().setTimeout(Timeouts.HANG.toSeconds());
         camel.addService(service);
-        RouteBuilder.addRoutes(camel, routes -> {
-            String timer = "timer:job?period=10&delay=0";
-            var route = style == Style.MASTER
-                    ? routes.from("master:" + namespace + ":" + timer)
-                    : routes.from(timer).routePolicy(ClusteredRoutePolicy.forNamespace(namespace));
-            route.routeId(ROUTE).process(exchange -> work());
-        });
+        RouteBuilder.addRoutes(
+                camel,
+                routes -> style.from(routes, namespace, "timer:job?period=10&delay=0")
+                        .routeId(ROUTE)
+                        .process(exchange -> work()));
     }
 
     private void work() {
