@@ -69,6 +69,40 @@
       <artifactId>ngrid-testlog</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the manual's JMS routes. Camel 3 uses javax.jms, and the execution camel-4 replaces those libraries. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-amqp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jms-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-jms</artifactId>
+      <version>${camel3.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.qpid</groupId>
+      <artifactId>qpid-jms-client</artifactId>
+      <version>${qpid-jms.javax.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.messaginghub</groupId>
+      <artifactId>pooled-jms</artifactId>
+      <version>${pooled-jms.javax.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -77,6 +111,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <classpathDependencyExcludes>
+                <exclude>io.ngrid:ngrid-jakarta-jms-client</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </execution>
           <execution>
             <!-- Runs the classes that were compiled against Camel 3 on Camel 4, as applications do, and without OSGi. -->
             <id>camel-4</id>
@@ -88,6 +130,11 @@
               <classpathDependencyExcludes>
                 <exclude>org.apache.camel:*</exclude>
                 <exclude>org.osgi:osgi.core</exclude>
+                <exclude>io.ngrid:ngrid-jms-client</exclude>
+                <exclude>jakarta.jms:*</exclude>
+                <exclude>org.apache.qpid:qpid-jms-client</exclude>
+                <exclude>org.messaginghub:*</exclude>
+                <exclude>org.springframework:*</exclude>
               </classpathDependencyExcludes>
               <additionalClasspathDependencies>
                 <dependency>
@@ -99,6 +146,21 @@
                   <groupId>org.apache.camel</groupId>
                   <artifactId>camel-master</artifactId>
                   <version>${camel4.lts.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.apache.camel</groupId>
+                  <artifactId>camel-jms</artifactId>
+                  <version>${camel4.lts.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.apache.qpid</groupId>
+                  <artifactId>qpid-jms-client</artifactId>
+                  <version>${qpid-jms.jakarta.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.messaginghub</groupId>
+                  <artifactId>pooled-jms</artifactId>
+                  <version>${pooled-jms.jakarta.version}</version>
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>

@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
  * <p>An eager consumer adds an ID before it processes the message. If its process dies then, the redelivered message
  * is dropped, and this repository logs a warning. A consumer that is not eager processes the message again.
  *
- * <p>This class is thread-safe. Its methods block, and throw an {@link NGridException} if the cluster is unavailable.
+ * <p>Do not use it in a transacted JMS route. A rollback does not remove the ID, so the redelivered message is dropped.
+ *
+ * <p>This class is thread-safe. Its methods block. Except for {@link #remove}, they throw an {@link NGridException} if
+ * the cluster is unavailable.
  *
  * @since 1.10
  */
@@ -69,7 +72,11 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
     public boolean add(String id) {
         String key = StoredKeys.of(id);
         String value = mark + sequence.incrementAndGet();
-        String existing = insert(key, value);
+        // Even a refused insert is written to the log, and an eager file consumer adds each ID at every poll.
+        String existing = ids.get(key);
+        if (existing == null) {
+            existing = insert(key, value);
+        }
         boolean wasAbandoned = abandoned.remove(key);
         if (existing == null || existing.equals(value) || (wasAbandoned && existing.startsWith(mark))) {
             return true;
@@ -80,7 +87,7 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
                             + " attempt is still running, has failed or has crashed. If it was not processed, remove"
                             + " the key and send it again",
                     ids.name(),
-                    key.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?"));
+                    inLog(key));
         }
         return false;
     }
@@ -114,6 +121,13 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
                         || ids.replaceIfVersion(key, seen.version(), CONFIRMED, Expiry.KEEP));
     }
 
+    /**
+     * Removes an ID. If the cluster is unavailable, it logs a warning instead of throwing, because the file consumer of
+     * Camel 4 would otherwise omit the rest of its cleanup, and never poll that file again.
+     *
+     * @param id the ID
+     * @return whether the ID is known to have been removed
+     */
     @Override
     public boolean remove(String id) {
         String key = StoredKeys.of(id);
@@ -121,13 +135,23 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
             return ids.remove(key) != null;
         } catch (NGridException e) {
             abandoned.add(key);
-            throw e;
+            LOG.warn(
+                    "event=camel_id_not_removed map={} key={}: if the key is in the map, other nodes drop its message"
+                            + " as a duplicate",
+                    ids.name(),
+                    inLog(key),
+                    e);
+            return false;
         }
     }
 
     @Override
     public void clear() {
         ids.clear();
+    }
+
+    private static String inLog(String key) {
+        return key.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
     }
 
     private static Set<String> boundedSet() {

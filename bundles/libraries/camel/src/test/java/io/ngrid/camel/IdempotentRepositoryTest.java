@@ -6,9 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.testing.TestNode;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
@@ -20,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -179,26 +184,62 @@ class IdempotentRepositoryTest {
     @ValueSource(booleans = {true, false})
     void aFileIsProcessedOnce(boolean eager, @TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("payment.txt"), "100");
-        AtomicInteger idlePolls = new AtomicInteger();
         CamelContext camel = context();
-        camel.getRegistry().bind("ids", repository);
-        String uri = "file:" + directory + "?noop=true&idempotentRepository=#ids"
-                + "&initialDelay=0&delay=10&sendEmptyMessageWhenIdle=true"
+        String uri = "file:" + directory + "?noop=true&idempotentRepository=#imported"
                 + (camel.getVersion().startsWith("3.") ? "" : "&idempotentEager=" + eager);
-        RouteBuilder.addRoutes(
-                camel,
-                routes -> routes.from(uri).process(exchange -> {
-                    if (exchange.getMessage().getBody() == null) {
-                        idlePolls.incrementAndGet();
-                    } else {
-                        record(exchange);
-                    }
-                }));
-        camel.start();
+        AtomicInteger idlePolls = pollFiles(camel, uri, repository, this::record);
 
         await().atMost(Timeouts.HANG).until(() -> idlePolls.get() + processed.size() > 5);
 
         assertThat(processed).containsExactly("100");
+    }
+
+    /** The default of Camel 4 is eager, and adds the ID of each file at each poll. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pollingUnchangedFilesWritesNothing(boolean asInTheManual, @TempDir Path directory) throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("inbox"));
+        Files.writeString(inbox.resolve("payment.txt"), "100");
+        try (TestCluster cluster =
+                        new TestCluster(directory, 1, NGridNodes::start).start().awaitReady();
+                CamelContext camel = new DefaultCamelContext();
+                LogCapture log = LogCapture.start()) {
+            NGridNode node = cluster.node(1);
+            String uri = asInTheManual
+                    ? Page.filesStay(camel, inbox)
+                    : "file:" + inbox + "?noop=true&idempotentRepository=#imported";
+            var store = new NGridIdempotentRepository(node.map("ids", Codecs.string(), Codecs.string()), TTL);
+            AtomicInteger idlePolls = pollFiles(camel, uri, store, this::record);
+
+            // The node also writes entries of its own, so it is enough that one series of polls leaves none.
+            await().atMost(Timeouts.HANG).until(() -> {
+                long before = lastIndex(node);
+                int end = idlePolls.get() + 10;
+                await().until(() -> idlePolls.get() > end);
+                return lastIndex(node) == before;
+            });
+            assertThat(log.text()).doesNotContain(WARNING);
+        }
+        assertThat(processed).containsExactly("100");
+    }
+
+    /** Camel 4 removes the ID of a failed file, and never polls that file again if the removal throws. */
+    @Test
+    void aFileThatFailsDuringAnOutageIsPolledAgain(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("payment.txt"), "100");
+        Queue<Fault> faults = new ConcurrentLinkedQueue<>();
+        AtomicInteger attempts = new AtomicInteger();
+        CamelContext camel = context();
+
+        pollFiles(camel, Page.filesStay(camel, directory), faulty(faults), exchange -> {
+            if (attempts.incrementAndGet() == 1) {
+                faults.add(Fault.NO_QUORUM);
+                fail(exchange);
+            }
+            record(exchange);
+        });
+
+        await().untilAsserted(() -> assertThat(processed).containsExactly("100"));
     }
 
     @ParameterizedTest
@@ -225,8 +266,9 @@ class IdempotentRepositoryTest {
         IdempotentRepository faulty = faulty(Fault.NONE, Fault.NO_QUORUM);
         faulty.add("a");
 
-        assertThatThrownBy(() -> faulty.remove("a")).isInstanceOf(NoQuorumException.class);
+        String log = LogCapture.during(() -> assertThat(faulty.remove("a")).isFalse());
 
+        assertThat(log).contains("camel_id_not_removed map=ids key=a:");
         assertThat(faulty.add("a")).isTrue();
     }
 
@@ -249,13 +291,18 @@ class IdempotentRepositoryTest {
         UNKNOWN_AND_APPLIED
     }
 
-    /** A repository on the real map, whose next calls fail as they do during a failover. */
-    @SuppressWarnings("unchecked")
     private IdempotentRepository faulty(Fault... faults) {
-        Queue<Fault> next = new ArrayDeque<>(List.of(faults));
+        return faulty(new ArrayDeque<>(List.of(faults)));
+    }
+
+    /** A repository on the real map, whose next calls fail as they do during a failover. The read in {@code add} is exempt. */
+    @SuppressWarnings("unchecked")
+    private IdempotentRepository faulty(Queue<Fault> next) {
         Object map = Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DistributedMap.class}, (proxy, method, arguments) -> {
-                    return switch (next.isEmpty() ? Fault.NONE : next.remove()) {
+                    return switch (next.isEmpty() || List.of("get", "name").contains(method.getName())
+                            ? Fault.NONE
+                            : next.remove()) {
                         case NONE -> method.invoke(ids, arguments);
                         case NO_QUORUM -> throw new NoQuorumException("no quorum");
                         case UNKNOWN -> throw new OutcomeUnknownException("the request is lost");
@@ -283,6 +330,29 @@ class IdempotentRepositoryTest {
                         .process(work));
         camel.start();
         return camel.createProducerTemplate();
+    }
+
+    /** Starts a route, and returns the count of its polls that have found no file to process. */
+    private static AtomicInteger pollFiles(CamelContext camel, String uri, IdempotentRepository store, Processor work)
+            throws Exception {
+        AtomicInteger idlePolls = new AtomicInteger();
+        camel.getRegistry().bind("imported", store);
+        RouteBuilder.addRoutes(
+                camel,
+                routes -> routes.from(uri + "&initialDelay=0&delay=10&sendEmptyMessageWhenIdle=true")
+                        .process(exchange -> {
+                            if (exchange.getMessage().getBody() == null) {
+                                idlePolls.incrementAndGet();
+                            } else {
+                                work.process(exchange);
+                            }
+                        }));
+        camel.start();
+        return idlePolls;
+    }
+
+    private static long lastIndex(NGridNode node) {
+        return ((NodeView) node).status().log().lastIndex();
     }
 
     private CamelContext context() {
