@@ -260,7 +260,8 @@ public final class CallOrder {
             if (entry.failure() != null || (entry.isReady() && Collections.disjoint(held, entry.keys))) {
                 try {
                     entry.sendOrFail();
-                } catch (RuntimeException e) { // its caller has returned, and the later operations must not wait forever
+                } catch (
+                        RuntimeException e) { // its caller has returned, and the later operations must not wait forever
                     entry.operation.fail(e);
                 }
                 remove(kept, entry);
