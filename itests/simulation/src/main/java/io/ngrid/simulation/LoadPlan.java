@@ -97,8 +97,14 @@ record LoadPlan(
         return periodNanos() / Math.max(portNanos(elementBytes), diskNanos(elementBytes));
     }
 
-    /** A single follower sends elements that outlast the election timeout one at a time. The leader's port is idle while each arrives. */
+    /**
+     * A single follower sends elements that outlast the election timeout one at a time, and the leader's port is idle while each arrives. A disk
+     * writes nothing during an fsync, and the windows aim for one in each 100 ms of writing.
+     */
     double usableShare() {
+        if (diskRate != Bandwidth.UNLIMITED) {
+            return 100.0 * MILLI / (100 * MILLI + fsyncNanos);
+        }
         boolean oneAtATime = calls == Calls.OFFERS && callingNodes == 1 && portNanos(elementBytes) > ELECTION_TIMEOUT;
         return oneAtATime ? (nodes - 1.0) / nodes : 1;
     }

@@ -205,11 +205,13 @@ final class LoadSimulation {
     /** Returns the number of completed calls. */
     private long checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
         long unknown = sum(caller -> caller.unknown);
-        boolean led = leader.isLeader();
+        SimulatedNode highest = healthy.get(healthy.size() - 1);
+        boolean led = highest.isLeader();
         long completed = measure(phase);
         unknown = sum(caller -> caller.unknown) - unknown;
-        // On a saturated port, the highest ID can take long to catch up for its handback after the fault [E6].
-        long handbacks = !led && leader.isLeader() ? 1 : 0;
+        // On a saturated port or disk, the highest healthy ID can take long to catch up for its handback after the
+        // fault [E6].
+        long handbacks = !led && highest.isLeader() ? 1 : 0;
         require(epoch() == epoch + handbacks, "[E8]", "the load has caused " + (epoch() - epoch) + " epochs " + phase);
         double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control;
         require(

@@ -49,6 +49,12 @@ class LoadTest {
 
     @Test
     @Tag("slow")
+    void blockedReadersOfLargeValuesSeeNoError() {
+        onSlowPorts(1, Calls.GETS, 64 << 10, true, Disturbance.NONE);
+    }
+
+    @Test
+    @Tag("slow")
     void strandedVoterIsServedAlthoughEveryNodeHasABacklog() {
         onSlowPorts(3, Calls.OFFERS, 300_000, false, Disturbance.ONE_LINK_BREAKS);
     }
@@ -130,7 +136,7 @@ class LoadTest {
     @ValueSource(
             longs = {
                 920_040, 920_140, 920_336, 920_476, 920_532, 921_012, 921_128, 921_204, 2_300_028, 2_300_376, 3_000_012,
-                4_000_044, 4_000_668, 4_001_532
+                4_000_044, 4_000_668, 4_001_532, 5_000_596, 5_001_140
             })
     @Tag("proof")
     void progressesInRareCombinations(long seed) {

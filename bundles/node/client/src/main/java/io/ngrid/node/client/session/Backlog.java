@@ -13,12 +13,17 @@ final class Backlog {
     /** The longest wait that the current window may predict, as a multiple of the target. */
     private static final int MAX_TARGETS = 4;
 
+    private static final int SMOOTHING = 8;
+
     final BacklogLimit limit = new BacklogLimit();
 
     private final AdaptiveWindow window;
 
-    /** A backlog that fits into the smallest window is not the cause of a wait, so a lower limit would only fail calls. */
-    private final long minBytes;
+    private final long minWindowBytes;
+
+    // The moving averages of what a call counts here, and of what it counts in its window, which includes its answer.
+    private double callBytes = 1;
+    private double chargedBytes = 1;
 
     private final long targetNanos;
     private long lastLateNanos;
@@ -31,7 +36,7 @@ final class Backlog {
 
     Backlog(FlowLimits flow) {
         window = AdaptiveWindow.withTarget(INITIAL_BYTES, flow.backlogNanos());
-        minBytes = flow.minWindowBytes();
+        minWindowBytes = flow.minWindowBytes();
         targetNanos = flow.backlogNanos();
     }
 
@@ -58,6 +63,8 @@ final class Backlog {
             congested = true;
             lastLateNanos = now;
         }
+        callBytes += (call.weight - callBytes) / SMOOTHING;
+        chargedBytes += (call.chargedBytes - chargedBytes) / SMOOTHING;
         maxBytes = flow.bytesSentWithin(MAX_TARGETS * targetNanos);
         congested &= now - lastLateNanos < RECOVERY_NANOS;
         // The target is in addition to the time in flight, which a shorter backlog would not reduce.
@@ -65,11 +72,16 @@ final class Backlog {
         window.onCompleted(call.weight, call.backlogMark, (long) (lateness * targetNanos));
     }
 
+    /** A backlog that fits into the smallest window is not the cause of a wait, so a lower limit would only fail calls. */
+    private long minBytes() {
+        return (long) (minWindowBytes * Math.min(1, callBytes / chargedBytes));
+    }
+
     /** Without a leader and a quorum there is no rate, and an application must not be blocked while it starts or during an outage. */
     void publish(boolean inService) {
         limit.set(
                 targetNanos > 0 && inService
-                        ? Math.min(maxBytes, Math.max(window.limit(), congested ? minBytes : INITIAL_BYTES))
+                        ? Math.min(maxBytes, Math.max(window.limit(), congested ? minBytes() : INITIAL_BYTES))
                         : Long.MAX_VALUE);
     }
 }

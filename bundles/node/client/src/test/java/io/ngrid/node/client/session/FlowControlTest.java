@@ -184,6 +184,7 @@ class FlowControlTest {
         offers(1);
         PendingWrite late = script.offer("late");
         late.inBacklog = true;
+        late.weight = late.bytes();
         script.advanceMillis(3_000);
 
         script.executed(1);
