@@ -92,6 +92,11 @@ record LoadPlan(
         return bytes * SimulatedCluster.SECOND / diskRate;
     }
 
+    /** Whether writing two elements together takes an election timeout. */
+    boolean canHangDisk() {
+        return diskNanos(2L * elementBytes) >= ELECTION_TIMEOUT;
+    }
+
     /** The calls whose elements the leader's port or log can carry during a measurement. */
     long capacity() {
         return periodNanos() / Math.max(portNanos(elementBytes), diskNanos(elementBytes));

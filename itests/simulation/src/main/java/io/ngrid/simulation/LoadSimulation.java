@@ -101,26 +101,29 @@ final class LoadSimulation {
 
         if (plan.disturbance() != LoadPlan.Disturbance.NONE) {
             disturb();
-            recover(epoch);
+            boolean caughtUp = recover(epoch);
             // One election replaces the leader, and a second one can return leadership to the highest ID.
             require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
-            checkSteadyLoad("after the fault", controlAfterFault(control), epoch(), longLeases);
+            checkSteadyLoad("after the fault", controlAfterFault(control, caughtUp), epoch(), longLeases);
         }
     }
 
     /**
      * A broken link turns the leader's caller into a follower's. With one element at a time, it then also waits for the copy to the
-     * leader, even if it limits itself.
+     * leader, even if it limits itself. A stranded voter that is still catching up takes up to one more copy's share of the port.
      */
-    private long controlAfterFault(long control) {
+    private long controlAfterFault(long control, boolean caughtUp) {
         boolean forwards = plan.disturbance() == LoadPlan.Disturbance.ONE_LINK_BREAKS && plan.callingNodes() == 0;
-        return forwards && CONTROL_BYTES / plan.elementBytes() < 2
+        return !caughtUp || (forwards && CONTROL_BYTES / plan.elementBytes() < 2)
                 ? control * (plan.nodes() - 1) / plan.nodes()
                 : control;
     }
 
-    /** After an election, the resent calls take up to one timeout, and those that wait for them can still time out. */
-    private void recover(long epochBefore) {
+    /**
+     * After an election, the resent calls take up to one timeout, and those that wait for them can still time out. Returns false if a stranded
+     * voter is still behind.
+     */
+    private boolean recover(long epochBefore) {
         long end = cluster.time().now() + recoveryNanos();
         long settled = end;
         for (long epoch = epochBefore; cluster.time().now() < end; epoch = epoch()) {
@@ -140,7 +143,9 @@ final class LoadSimulation {
                                     == 0,
                             recoveryNanos());
             require(caughtUp || plan.factor() >= 1, "[R7]", "the stranded voter stays behind below the capacity");
+            return caughtUp;
         }
+        return true;
     }
 
     /** The buffers must drain before a fault is noticed, and the calls in flight are sent again. */
@@ -212,7 +217,13 @@ final class LoadSimulation {
         // On a saturated port or disk, the highest healthy ID can take long to catch up for its handback after the
         // fault [E6].
         long handbacks = !led && highest.isLeader() ? 1 : 0;
-        require(epoch() == epoch + handbacks, "[E8]", "the load has caused " + (epoch() - epoch) + " epochs " + phase);
+        // A leader whose write takes an election timeout has a hung disk [D3]. It transfers leadership, and gets it
+        // back.
+        boolean transferred = plan.canHangDisk() && epoch() == epoch + handbacks + 2;
+        require(
+                epoch() == epoch + handbacks || transferred,
+                "[E8]",
+                "the load has caused " + (epoch() - epoch) + " epochs " + phase);
         double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control;
         require(
                 completed >= expected,
