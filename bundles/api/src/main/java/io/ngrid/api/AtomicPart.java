@@ -8,7 +8,7 @@ import java.time.Duration;
  * <p>A part holds encoded bytes rather than objects, so it can be used later, more than once, and on any node of the
  * cluster.
  *
- * <p>Creating a part needs no quorum. Without one, its queue, topic or map is created, and the final form of its bytes
+ * <p>Creating a part needs no quorum. Without one, or on an event loop, its queue, topic or map is created, and the final form of its bytes
  * is chosen, when the part is used. Such a part must stay in its process, and its arrays must not be copied.
  *
  * @since 1.1

@@ -77,6 +77,9 @@ final class Body {
         }
         List<byte[]> fields = sections.encodedFields(Section.PROPERTIES, Section.CONTENT_TYPE + 1);
         fields.set(Section.CONTENT_TYPE, Encoded.symbol(type));
+        if (text && fields.size() > Section.CONTENT_ENCODING) { // some clients read it as the character set
+            fields.set(Section.CONTENT_ENCODING, Encoded.none());
+        }
         return sections.withData(content).with(Section.PROPERTIES, fields);
     }
 

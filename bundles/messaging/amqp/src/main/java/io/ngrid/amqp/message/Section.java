@@ -32,6 +32,7 @@ enum Section {
     static final int REPLY_TO = 4;
     static final int CORRELATION_ID = 5;
     static final int CONTENT_TYPE = 6;
+    static final int CONTENT_ENCODING = 7;
     static final int EXPIRY_TIME = 8;
     static final int CREATION_TIME = 9;
     static final int GROUP_ID = 10;

@@ -161,6 +161,8 @@ class TextAsDataTest {
 
         send("data.forms", Message.create(json).contentType("application/order+json"));
         assertData(next(receiver), "application/order+json", json);
+        send("data.forms", Message.create(json).contentEncoding("UTF-16"));
+        assertThat(next(receiver).contentEncoding()).isNull();
         send("data.forms", Message.create(json).contentType(latin));
         assertData(next(receiver), "application/json; charset=utf-8", json);
         send("data.forms", Message.create(json.getBytes(ISO_8859_1)).contentType(latin));

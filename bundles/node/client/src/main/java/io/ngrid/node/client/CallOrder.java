@@ -192,6 +192,9 @@ public final class CallOrder {
             }
             end = released();
         }
+        if (client.onApplicationLoop()) {
+            return;
+        }
         try {
             var unused = end.get(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {

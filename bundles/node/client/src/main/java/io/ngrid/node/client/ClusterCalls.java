@@ -346,7 +346,7 @@ public final class ClusterCalls {
         if (creation.classes.isRecordedLocally()) {
             return true;
         }
-        if (!client.canServe() || mustNotBlock(client)) {
+        if (!client.canServe() || mustNotBlock(client) || client.onApplicationLoop()) {
             return false;
         }
         long deadline = System.nanoTime() + timeoutNanos;

@@ -236,6 +236,9 @@ public interface GridClient {
     @Nullable
     CallbackExecutor callbacks();
 
+    /** Whether the current thread is an event loop of the application, which waits only at the fixed limits [R8]. */
+    boolean onApplicationLoop();
+
     /** Whether the current thread is the one that completes futures, and so must not block on one. */
     boolean onCallbackThread();
 

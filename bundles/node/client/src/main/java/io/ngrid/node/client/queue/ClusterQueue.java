@@ -69,6 +69,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterQueue<E> extends AbstractQueue<E> implements DistributedQueue<E> {
     private static final int MAX_BATCH = 10_000;
+    private static final byte[] RELEASED = {};
 
     /** Keeps a chunk of publications below {@link NGridNode#MAX_PARTS}, the most that can carry unmatched selectors. */
     private static final int MIN_PUBLICATION_BYTES = 128;
@@ -376,7 +377,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> startPoll(int max, Function<List<E>, T> result) {
-        Operation<WriteResult, Batch<E>> poll = calls.writeAsync(pollAction(max, 0), this::batch);
+        Operation<WriteResult, Batch<E>> poll =
+                calls.writeAsync(pollAction(max, 0), response -> batch(response, false));
         PollFuture<T> future = new PollFuture<>(poll);
         Executor callbacks = calls.callbackExecutor();
         var unused = poll.whenComplete((batch, error) -> {
@@ -515,7 +517,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         }
         WriteResult response = calls.write(pollAction(max, 0));
         drainSize.onPolled(response.bodies());
-        Batch<E> batch = batch(response);
+        Batch<E> batch = batch(response, true);
         return new QueueDrain.Taken<>(
                 batch.elements(),
                 batch.undecodable().isEmpty()
@@ -563,7 +565,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private List<E> decoded(WriteResult response) {
-        Batch<E> batch = batch(response);
+        Batch<E> batch = batch(response, true);
         if (!batch.undecodable().isEmpty()) {
             throw deadLetters.store(batch.undecodable(), batch.elements()).join();
         }
@@ -573,7 +575,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     /** Elements that were polled together. One that cannot be decoded must not lose the others. */
     private record Batch<E>(List<E> elements, List<DeadLetters.Letter> undecodable) {}
 
-    private Batch<E> batch(WriteResult response) {
+    /**
+     * @param release whether to drop each body once it is decoded, so that the heap need not hold a large batch twice. An asynchronous poll keeps
+     *     them, because its caller can still abandon it
+     */
+    private Batch<E> batch(WriteResult response, boolean release) {
         List<Long> sequences = Failures.expect(Result.Polled.class, response).sequences();
         ElementDecoder<E> decoder = this::decode;
         Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>());
@@ -581,6 +587,9 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             byte[] body = response.bodies().get(i);
             try {
                 batch.elements().add(decoder.decodeRemoved(body, sequences.get(i)));
+                if (release && response.bodies() instanceof ArrayList<byte[]> assembled) {
+                    assembled.set(i, RELEASED);
+                }
             } catch (CodecException e) {
                 batch.undecodable().add(new DeadLetters.Letter(body, e));
             }

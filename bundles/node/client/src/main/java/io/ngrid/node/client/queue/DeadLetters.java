@@ -8,6 +8,7 @@ import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.Payloads;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryAction;
@@ -15,6 +16,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -53,21 +55,40 @@ final class DeadLetters {
      * @return the exception to throw to the caller, once the outcome is known; never completes exceptionally
      */
     CompletableFuture<CodecException> store(List<Letter> letters, List<?> decoded) {
-        CompletableFuture<CodecException> result = new CompletableFuture<>();
-        List<byte[]> bodies = letters.stream().map(Letter::body).toList();
         boolean builtIn = client.level() >= FeatureLevel.DELIVERIES;
         String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
-        CompletableFuture<Boolean> stored = builtIn
-                ? calls.writeInternal(
-                        new DeliveryAction.AddDeadLetters(
-                                queue,
-                                bodies,
-                                ElementDecoder.causeOf(letters.get(0).cause()).text(ElementDecoder.NOTE)),
-                        GridClient.WriteResult::flag)
-                : legacy.offer(bodies);
-        stored.whenComplete((kept, error) -> result.complete(
-                Boolean.TRUE.equals(kept) ? kept(letters, decoded, where) : lost(letters, decoded, where, error)));
-        return result;
+        String reason = ElementDecoder.causeOf(letters.get(0).cause()).text(ElementDecoder.NOTE);
+        // A poll can return far more than one write can hold.
+        List<List<byte[]>> chunks =
+                Payloads.chunks(letters.stream().map(Letter::body).toList(), Payloads::size);
+        List<CompletableFuture<@Nullable String>> failures = chunks.stream()
+                .map(bodies -> builtIn
+                        ? calls.writeInternal(
+                                new DeliveryAction.AddDeadLetters(queue, bodies, reason), GridClient.WriteResult::flag)
+                        : legacy.offer(bodies))
+                .map(DeadLetters::failureOf)
+                .toList();
+        return CompletableFuture.allOf(failures.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> {
+                    List<byte[]> lost = new ArrayList<>();
+                    String failure = null;
+                    for (int i = 0; i < chunks.size(); i++) {
+                        String current = failures.get(i).join();
+                        if (current != null) {
+                            failure = current;
+                            lost.addAll(chunks.get(i));
+                        }
+                    }
+                    return failure == null
+                            ? kept(letters, decoded, where)
+                            : lost(letters, lost, decoded, where, failure);
+                });
+    }
+
+    /** Completes with null if the write has stored its elements. */
+    private static CompletableFuture<@Nullable String> failureOf(CompletableFuture<Boolean> write) {
+        return write.<@Nullable String>handle(
+                (kept, error) -> error != null ? String.valueOf(error.getMessage()) : kept ? null : "it is full");
     }
 
     private CodecException kept(List<Letter> letters, List<?> decoded, String where) {
@@ -75,12 +96,12 @@ final class DeadLetters {
         return exception(letters, "; kept " + where, decoded, List.of());
     }
 
-    private CodecException lost(List<Letter> letters, List<?> decoded, String where, @Nullable Throwable error) {
-        String failure = error == null ? "it is full" : String.valueOf(error.getMessage());
+    private CodecException lost(
+            List<Letter> letters, List<byte[]> lost, List<?> decoded, String where, String failure) {
         LOG.error(
                 "queue={} dead_letters={} kept=no reason=\"{}\": they cannot be kept {}: {}",
                 queue,
-                letters.size(),
+                lost.size(),
                 reason(letters),
                 where,
                 failure);
@@ -88,7 +109,7 @@ final class DeadLetters {
                 letters,
                 "; it could not be kept " + where + " (" + failure + "), so its bytes are in this exception only",
                 decoded,
-                letters.stream().map(Letter::body).toList());
+                lost);
     }
 
     private static String reason(List<Letter> letters) {

@@ -24,7 +24,7 @@ final class QueueDrain<E> {
     /** The number of elements for the next poll of a handle's drains. It follows the sizes that they have seen. Thread-safe. */
     static final class BatchSize {
         private static final long TARGET_BYTES =
-                Math.min(GridClient.MAX_RECEIVE_BYTES, Runtime.getRuntime().maxMemory() / 16);
+                Math.min(GridClient.MAX_RECEIVE_BYTES, Runtime.getRuntime().maxMemory() / 32);
         private static final int MAX_GROWTH = 16;
 
         private volatile int next = (int) Math.max(1, TARGET_BYTES / Payloads.MAX_BYTES);

@@ -398,6 +398,11 @@ public final class EventLoopClient implements GridClient {
     }
 
     @Override
+    public boolean onApplicationLoop() {
+        return NonBlockingThreads.includeCurrent();
+    }
+
+    @Override
     public boolean onCallbackThread() {
         return Thread.currentThread() == callbackThread.get();
     }

@@ -456,6 +456,21 @@ class ClusterQueueTest {
         assertThat(queue).isEmpty();
     }
 
+    @Test
+    void undecodableElementsThatExceedOneWriteAllBecomeDeadLetters() {
+        ClusterQueue<String> reader = reader(() -> {
+            throw new IllegalArgumentException("invalid element");
+        });
+        for (int i = 0; i < 20; i++) {
+            queue.add("bad" + "x".repeat(1 << 20));
+        }
+
+        assertThatThrownBy(() -> reader.pollBatch(20))
+                .isInstanceOfSatisfying(
+                        CodecException.class, e -> assertThat(e.undecoded()).isEmpty())
+                .hasMessageContaining("; kept ");
+    }
+
     private static void assertReportsBothFailuresAndDecodedElements(Throwable thrown) {
         assertThat(thrown)
                 .hasMessageContaining("element 2 of queue q (taken")

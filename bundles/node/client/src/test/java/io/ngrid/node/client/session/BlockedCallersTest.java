@@ -156,6 +156,18 @@ class BlockedCallersTest {
 
     @ParameterizedTest
     @MethodSource("eventLoops")
+    void eventLoopCreatesAPartWithoutWaitingForItsQueue(Supplier<Threads> factory) {
+        try (Threads loop = factory.get()) {
+            Caller caller = Caller.on(loop.executor(), () -> {
+                var unused = queue.encodeForPart(false, level -> new byte[1]);
+            });
+
+            assertThat(caller.blocks()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("eventLoops")
     void eventLoopBlocksOnlyAtTheFixedLimits(Supplier<Threads> factory) {
         try (Threads loop = factory.get()) {
             fillBacklog();
