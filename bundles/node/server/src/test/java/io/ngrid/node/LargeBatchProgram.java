@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 final class LargeBatchProgram {
     private static final int SMALL = 500;
     private static final int LARGE = 500;
+    private static final int NEAR_LIMIT = 155;
 
     private LargeBatchProgram() {}
 
@@ -48,6 +49,12 @@ final class LargeBatchProgram {
             assertThat(orders.drainTo(numbers)).isEqualTo(SMALL + LARGE);
             assertThat(numbers.seen)
                     .isEqualTo(IntStream.range(0, SMALL + LARGE).boxed().toList());
+
+            // This batch is below the limit, but the heap cannot hold it both encoded and decoded.
+            for (int i = 0; i < NEAR_LIMIT; i++) {
+                orders.add(new byte[300 << 10]);
+            }
+            assertThat(orders.pollBatch(NEAR_LIMIT).size()).isEqualTo(NEAR_LIMIT);
         }
     }
 
