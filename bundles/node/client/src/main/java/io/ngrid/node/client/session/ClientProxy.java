@@ -69,7 +69,7 @@ public final class ClientProxy {
             return false;
         }
 
-        /** The total size of the incomplete polled batches from which one returns to its queue. Decoding needs as much heap again. */
+        /** The total size of the incomplete polled batches from which one returns to its queue. A collector can need twice as much heap for large arrays. */
         default long maxPolledBytes() {
             return Runtime.getRuntime().maxMemory() / 5 * 2;
         }

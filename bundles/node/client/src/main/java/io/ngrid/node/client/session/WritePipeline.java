@@ -231,11 +231,11 @@ final class WritePipeline {
         receiveSizes.onPart(write, elements, (long) ((now - write.sentNanos) * rounds));
     }
 
-    /** The total size of the polled elements whose batches are incomplete. */
+    /** The heap that the incomplete polled batches need. An asynchronous poll keeps its elements while they are decoded, so it counts twice. */
     long polledBytes() {
         return window.from(0).stream()
                 .filter(write -> write.action instanceof QueueAction.Poll)
-                .mapToLong(write -> write.parts.bytes())
+                .mapToLong(write -> write.parts.bytes() * (write.blocksCaller || write.waits() ? 1 : 2))
                 .sum();
     }
 

@@ -23,7 +23,7 @@ class LargePollsTest {
     @BeforeEach
     void connect() {
         script.level = FeatureLevel.RETURNED_POLLS;
-        script.maxPolledBytes = 250;
+        script.maxPolledBytes = 500;
         script.connected();
     }
 
@@ -68,9 +68,18 @@ class LargePollsTest {
     }
 
     @Test
+    void aBlockingPollMayBeTwiceAsLarge() {
+        PendingWrite poll = script.pollWaiting(5_000);
+        parts(1, 5);
+        lastPart(1, 1L, 2L, 3L, 4L, 5L, 6L);
+
+        assertThat(poll.join().bodies()).hasSize(6);
+    }
+
+    @Test
     void aWaitingPollDoesNotTakeTheReturnForAnEmptyQueue() {
         PendingWrite poll = script.pollWaiting(5_000);
-        parts(1, 3);
+        parts(1, 6);
         script.executed(1, RETURNED);
 
         assertThat(errorOf(poll)).isInstanceOf(OverloadedException.class);
