@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 final class LargeBatchProgram {
     private static final int SMALL = 500;
     private static final int LARGE = 500;
-    private static final int NEAR_LIMIT = 155;
+    private static final int NEAR_LIMIT = 52;
 
     private LargeBatchProgram() {}
 
@@ -50,9 +50,9 @@ final class LargeBatchProgram {
             assertThat(numbers.seen)
                     .isEqualTo(IntStream.range(0, SMALL + LARGE).boxed().toList());
 
-            // This batch is below the limit, but the heap cannot hold it both encoded and decoded.
+            // This batch is below the limit. G1 gives each element a region, so the heap cannot hold it both encoded and decoded.
             for (int i = 0; i < NEAR_LIMIT; i++) {
-                orders.add(new byte[300 << 10]);
+                orders.add(new byte[600 << 10]);
             }
             assertThat(orders.pollBatch(NEAR_LIMIT).size()).isEqualTo(NEAR_LIMIT);
         }

@@ -71,7 +71,7 @@ public final class ClientProxy {
 
         /** The total size of the incomplete polled batches from which one returns to its queue. A collector can need twice as much heap for large arrays. */
         default long maxPolledBytes() {
-            return Runtime.getRuntime().maxMemory() / 5 * 2;
+            return Runtime.getRuntime().maxMemory() / 4;
         }
 
         /** Returns a new random session ID. */
