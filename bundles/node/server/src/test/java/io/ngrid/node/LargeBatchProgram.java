@@ -50,7 +50,8 @@ final class LargeBatchProgram {
             assertThat(numbers.seen)
                     .isEqualTo(IntStream.range(0, SMALL + LARGE).boxed().toList());
 
-            // This batch is below the limit. G1 gives each element a region, so the heap cannot hold it both encoded and decoded.
+            // This batch is below the limit. G1 gives each element a region, so the heap cannot hold it both encoded
+            // and decoded.
             for (int i = 0; i < NEAR_LIMIT; i++) {
                 orders.add(new byte[600 << 10]);
             }
