@@ -27,7 +27,8 @@ final class QueueDrain<E> {
                 Math.min(GridClient.MAX_RECEIVE_BYTES, Runtime.getRuntime().maxMemory() / 32);
         private static final int MAX_GROWTH = 16;
 
-        private volatile int next = (int) Math.max(1, TARGET_BYTES / Payloads.MAX_BYTES);
+        /** The first poll takes twice the target only if all its elements have the maximum size. */
+        private volatile int next = (int) Math.max(1, 2 * TARGET_BYTES / Payloads.MAX_BYTES);
 
         void onPolled(List<byte[]> bodies) {
             int largest = bodies.stream().mapToInt(body -> body.length).max().orElse(0);
