@@ -124,7 +124,7 @@ record LoadPlan(
         return 2 * (renewalDelayNanos() + transferNanos(Math.max(elementBytes, 64 << 10)));
     }
 
-    /** The duration of a measurement, which is so long that one call more or less for each caller hardly changes the rate. */
+    /** The duration of a measurement. It covers many calls of each caller, so that rounding to whole calls has little effect on the rate. */
     long periodNanos() {
         return Math.max(5 * SimulatedCluster.SECOND, (15 + 5 * callers()) * transferNanos(elementBytes));
     }

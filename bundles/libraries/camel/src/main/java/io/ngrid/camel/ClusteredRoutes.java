@@ -58,7 +58,7 @@ final class ClusteredRoutes {
                 .noneMatch(route -> isStopping(route) || inflight.size(route.getId()) > 0);
     }
 
-    /** Returns one action for the present consumer of each route with a policy. A route that starts again gets a new consumer. */
+    /** Returns one action for the current consumer of each route with a policy. A route that starts again gets a new consumer. */
     List<Runnable> suspensions() {
         return camel.getRoutes().stream()
                 .filter(this::follows)

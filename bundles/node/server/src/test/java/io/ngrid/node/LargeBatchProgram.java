@@ -23,7 +23,6 @@ import java.util.stream.IntStream;
 final class LargeBatchProgram {
     private static final int SMALL = 500;
     private static final int LARGE = 500;
-    private static final int NEAR_LIMIT = 52;
 
     private LargeBatchProgram() {}
 
@@ -50,13 +49,20 @@ final class LargeBatchProgram {
             assertThat(numbers.seen)
                     .isEqualTo(IntStream.range(0, SMALL + LARGE).boxed().toList());
 
-            // This batch is below the limit. G1 gives each element a region, so the heap cannot hold it both encoded
-            // and decoded.
-            for (int i = 0; i < NEAR_LIMIT; i++) {
-                orders.add(new byte[600 << 10]);
-            }
-            assertThat(orders.pollBatch(NEAR_LIMIT).size()).isEqualTo(NEAR_LIMIT);
+            // G1 gives such elements one or two regions of 1 MiB, which is up to twice their size.
+            pollAroundLimit(node.queue("bytes", Codecs.bytes()), new byte[600 << 10], 31);
+            pollAroundLimit(node.queue("text", Codecs.string()), "x".repeat(1_030 << 10), 15);
         }
+    }
+
+    private static <E> void pollAroundLimit(DistributedQueue<E> queue, E element, int fitting) {
+        int count = fitting * 5 / 3; // their size alone is below a quarter of the heap
+        for (int i = 0; i < count; i++) {
+            queue.add(element);
+        }
+        assertThatThrownBy(() -> queue.pollBatch(count)).isInstanceOf(OverloadedException.class);
+        assertThat(queue.pollBatch(fitting).size()).isEqualTo(fitting);
+        assertThat(queue.pollBatch(fitting).size()).isEqualTo(count - fitting);
     }
 
     /** Keeps only the number of each element. */

@@ -1,5 +1,6 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.spi.HeapSizes;
 import io.ngrid.storage.file.Records;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -116,7 +117,7 @@ final class PendingBodies {
         }
 
         long bytes() {
-            return OVERHEAD + dataBytes + (origin == null ? 9L : 13L) * released.length;
+            return OVERHEAD + HeapSizes.ofArray(dataBytes) + (origin == null ? 9L : 13L) * released.length;
         }
 
         int payloadOffset(int at) {

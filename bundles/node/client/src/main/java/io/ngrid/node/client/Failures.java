@@ -56,7 +56,7 @@ public final class Failures {
      * For an operation that was never sent because its queue or map could not be created. Keeps the type of the cause.
      */
     static NGridException notCreated(@Nullable Throwable error) {
-        String message = "not executed: the queue or map could not be created first: "
+        String message = "not executed: the queue, topic or map could not be created first: "
                 + (error == null ? "no response" : error.getMessage());
         if (error instanceof NoQuorumException) {
             return new NoQuorumException(message, error);

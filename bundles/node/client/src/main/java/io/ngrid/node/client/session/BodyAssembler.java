@@ -1,6 +1,6 @@
 package io.ngrid.node.client.session;
 
-import io.ngrid.node.command.Action;
+import io.ngrid.spi.HeapSizes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +36,7 @@ final class BodyAssembler {
         bytes = 0;
     }
 
-    /** The total size of the bodies that it holds. */
+    /** The heap that its bodies take. */
     long bytes() {
         return bytes;
     }
@@ -50,7 +50,9 @@ final class BodyAssembler {
             List<byte[]> merged = new ArrayList<>(bodies.subList(0, from));
             merged.addAll(more);
             Collections.fill(merged.subList(keptCount(merged), merged.size()), DISCARDED);
-            bytes = Action.totalBytes(merged);
+            bytes = merged.stream()
+                    .mapToLong(body -> HeapSizes.ofArray(body.length))
+                    .sum();
             bodies = merged;
         }
     }

@@ -69,7 +69,7 @@ public final class ClientProxy {
             return false;
         }
 
-        /** The total size of the incomplete polled batches from which one returns to its queue. A collector can need twice as much heap for large arrays. */
+        /** The heap that the incomplete polled batches may take before one returns to its queue. */
         default long maxPolledBytes() {
             return Runtime.getRuntime().maxMemory() / 4;
         }
