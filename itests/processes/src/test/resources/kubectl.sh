@@ -25,6 +25,11 @@ case "$1 $2" in
     echo 16 > "$3.countdown"
     [ ! -e next-leader ] || mv next-leader leader ;;
   exec*)
+    if [ "$7" = --may-stop ]; then
+      [ -e obstacle ] || exit 0
+      cat obstacle
+      exit 1
+    fi
     [ "$2" = "$leader" ] && echo 'OK   state LEADER' || echo 'OK   state FOLLOWER'
     cat report
     ! grep -q FAIL report ;;

@@ -211,6 +211,25 @@ class LiveConditionsTest {
     }
 
     @Test
+    @Observes(findings = "learner-behind")
+    void learnerBeyondTheRetainedLog() throws IOException {
+        WatchedNode leader = start(config(1, 1).replicationLagMax(MIB).electionTimeout(Timeouts.SHORT_ELECTION));
+        DistributedQueue<byte[]> queue = leader.node.queue("q", Codecs.bytes());
+        WatchedNode learner = start(config(2, 1));
+        eventually().until(() -> leader.view.status().peers().stream().anyMatch(peer -> peer.matchIndex() > 0));
+
+        learner.dropped = (sender, message) -> message instanceof ReplicationRequest;
+        for (int i = 0; i < 140; i++) { // more than two segments
+            queue.add(new byte[(int) MIB]);
+            queue.clear();
+        }
+        learner.awaitFinding("learner-behind", "node-2");
+
+        learner.dropped = (sender, message) -> false;
+        leader.awaitEndOf("learner-behind");
+    }
+
+    @Test
     @Observes(findings = "link-broken")
     void brokenLink() throws IOException {
         startThree(config -> config.electionTimeout(Timeouts.SHORT_ELECTION));

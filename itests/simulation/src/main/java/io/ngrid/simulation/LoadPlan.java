@@ -26,6 +26,7 @@ record LoadPlan(
         Disturbance disturbance) {
     static final long ELECTION_TIMEOUT = SimulatedCluster.SECOND;
     private static final long MILLI = 1_000_000;
+    private static final long LAST_SEED_WITHOUT_LAGGING_NODES = 7_000_000;
 
     enum Calls {
         OFFERS,
@@ -42,7 +43,9 @@ record LoadPlan(
         LEADER_HANGS,
         LEADER_CANNOT_SEND,
         LEADER_CANNOT_RECEIVE,
-        ONE_LINK_BREAKS
+        ONE_LINK_BREAKS,
+        VOTER_RESTARTS,
+        SLOW_LEARNER_JOINS
     }
 
     static boolean isLoadSeed(long seed) {
@@ -55,12 +58,18 @@ record LoadPlan(
         int nodes = (int) Plan.pick(random, 3, 3, 3, 5, 7);
         Calls calls = Calls.values()[(int) Plan.pick(random, 0, 0, 0, 0, 0, 1, 1, 2)];
         boolean slowDisks = calls == Calls.OFFERS && random.nextInt(4) == 0;
+        int callingNodes = (int) (calls == Calls.OFFERS ? Plan.pick(random, 0, 1, nodes) : Plan.pick(random, 1, 2));
+        int elementBytes = (int) Plan.pick(random, 4 << 10, 20_000, 64 << 10, 64 << 10, 300_000, 1 << 20);
+        // Writes do not wait for a disk that hangs [R7], as a slow one does with the largest elements.
+        boolean mayLag = seed > LAST_SEED_WITHOUT_LAGGING_NODES
+                && calls == Calls.OFFERS
+                && !(slowDisks && elementBytes == 1 << 20);
         return new LoadPlan(
                 seed,
                 nodes,
-                (int) (calls == Calls.OFFERS ? Plan.pick(random, 0, 1, nodes) : Plan.pick(random, 1, 2)),
+                callingNodes,
                 calls,
-                (int) Plan.pick(random, 4 << 10, 20_000, 64 << 10, 64 << 10, 300_000, 1 << 20),
+                elementBytes,
                 slowDisks
                         ? Bandwidth.UNLIMITED
                         : (nodes == 3 || calls != Calls.OFFERS ? 10 : Plan.pick(random, 10, 20)) * Bandwidth.MEGABIT,
@@ -69,9 +78,24 @@ record LoadPlan(
                 Plan.pick(random, 1, 1, 5, 30) * MILLI,
                 Plan.pick(random, 6, 15, 30, 100, 100) / 10.0,
                 random.nextBoolean(),
-                calls == Calls.POLLS
-                        ? Disturbance.NONE
-                        : Disturbance.values()[1 + random.nextInt(Disturbance.values().length - 1)]);
+                calls == Calls.POLLS ? Disturbance.NONE : disturbance(mayLag, slowDisks, random));
+    }
+
+    /** A learner needs small segments, whose checkpoints would take most of a slow disk's time. */
+    private static Disturbance disturbance(boolean mayLag, boolean slowDisks, SplittableRandom random) {
+        if (mayLag && random.nextInt(3) == 0) {
+            return slowDisks || random.nextBoolean() ? Disturbance.VOTER_RESTARTS : Disturbance.SLOW_LEARNER_JOINS;
+        }
+        return Disturbance.values()[1 + random.nextInt(Disturbance.ONE_LINK_BREAKS.ordinal())];
+    }
+
+    /** A voter must catch up from the log instead of a small snapshot, and a learner must exceed the retained log soon. */
+    long segmentBytes() {
+        return switch (disturbance) {
+            case VOTER_RESTARTS -> 32 << 20;
+            case SLOW_LEARNER_JOINS -> Math.max(256 << 10, elementBytes);
+            default -> 4 << 20;
+        };
     }
 
     int callers() {

@@ -10,6 +10,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ final class LoadSimulation {
         cluster.template().operationTimeout(Duration.ofNanos(plan.operationTimeoutNanos()));
         for (int i = 0; i < plan.nodes(); i++) {
             SimulatedNode.Machine machine = new SimulatedNode.Machine();
-            machine.segmentBytes = 4 << 20;
+            machine.segmentBytes = plan.segmentBytes();
             cluster.add(machine, plan.delayNanos() / 2, plan.delayNanos());
         }
         leader = cluster.node(plan.nodes());
@@ -270,7 +271,53 @@ final class LoadSimulation {
                 network.link(leader.id(), cluster.node(1).id()).cut();
                 network.link(cluster.node(1).id(), leader.id()).cut();
             }
+            case VOTER_RESTARTS -> restartVoter(cluster.node(1));
+            case SLOW_LEARNER_JOINS -> joinSlowLearner();
         }
+    }
+
+    /** The voter must catch up while the load continues [R7]. */
+    private void restartVoter(SimulatedNode voter) {
+        voter.crash(Loss.NONE);
+        healthy.remove(voter);
+        callers.stream().filter(caller -> caller.node == voter).forEach(caller -> caller.moveTo(cluster.node(2)));
+        long downtime = Math.max(10 * SECOND, 12 * plan.transferNanos(plan.elementBytes()));
+        cluster.time().runFor(downtime);
+        voter.start();
+        long end = cluster.time().now() + 15 * downtime + recoveryNanos();
+        long committed;
+        do {
+            require(cluster.time().now() < end, "[R7]", "the restarted voter stays behind");
+            committed = status(cluster.node(2)).log().commitIndex();
+            cluster.time().runFor(SECOND + 3 * plan.transferNanos(plan.elementBytes()));
+            cluster.trace().note("catch-up: voter=" + status(voter).log().lastIndex() + " committed=" + committed);
+        } while (status(voter).log().lastIndex() < committed);
+    }
+
+    /** The learner gets a tenth of the writes' speed. The voters must not keep the log for it [C1]. */
+    private void joinSlowLearner() {
+        SimulatedNode learner = cluster.addUnlisted("branch", plan.delayNanos() / 2, plan.delayNanos());
+        long rate = plan.elementBytes() * SECOND / plan.transferNanos(plan.elementBytes());
+        for (SimulatedNode node : cluster.nodes()) {
+            cluster.network().link(node.id(), learner.id()).bandwidth.bytesPerSecond = rate / 10;
+        }
+        learner.start();
+        long cap = 16 * plan.segmentBytes();
+        long end = sum(caller -> caller.completed) + 3 * cap / plan.elementBytes();
+        long deadline = cluster.time().now() + 10 * plan.transferNanos(3 * cap);
+        while (sum(caller -> caller.completed) < end) {
+            require(cluster.time().now() < deadline, "[R7]", "a learner slows the writes");
+            cluster.time().runFor(SECOND);
+            for (SimulatedNode node : cluster.nodes()) {
+                long bytes = status(node).disk().bytes();
+                require(bytes < 2 * cap, "[C1]", node + " stores " + bytes + " bytes");
+            }
+        }
+        require(status(learner).applied().index() > 0, "[C1]", "the learner has received nothing");
+    }
+
+    private static NodeStatus status(SimulatedNode node) {
+        return Objects.requireNonNull(node.status());
     }
 
     /** The leader's load moves to another node, as it would behind a load balancer. */
@@ -283,10 +330,7 @@ final class LoadSimulation {
     }
 
     private long epoch() {
-        return healthy.stream()
-                .mapToLong(node -> Objects.requireNonNull(node.status()).epoch())
-                .max()
-                .orElseThrow();
+        return healthy.stream().mapToLong(node -> status(node).epoch()).max().orElseThrow();
     }
 
     private long sum(ToLongFunction<LoadCaller> count) {

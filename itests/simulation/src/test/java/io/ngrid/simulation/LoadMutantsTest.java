@@ -126,7 +126,23 @@ class LoadMutantsTest {
                             SESSION + "WritePipeline.java",
                             "1 + consumerFlow.roundsFor(overtakable.size())",
                             "1"),
-                    CONSUMERS + "manyConsumersShareTheLink"));
+                    CONSUMERS + "manyConsumersShareTheLink"),
+            new MutationCase(
+                    Mutant.of(
+                            "213",
+                            "writes leave a voter no room to catch up",
+                            "replication/src/main/java/io/ngrid/replication/core/CatchUpThrottle.java",
+                            "Math.max(0, limit - lagBytes)",
+                            "Long.MAX_VALUE"),
+                    LOAD + "restartedVoterCatchesUpOnASaturatedPort"),
+            new MutationCase(
+                    Mutant.of(
+                            "214",
+                            "the whole log is retained for a learner",
+                            "replication/src/main/java/io/ngrid/replication/core/Leader.java",
+                            "hasVoterId(follower) && !follower.isAbandoned()",
+                            "true"),
+                    LOAD + "slowLearnerDoesNotFillTheVoters"));
 
     static List<MutationCase> selected() {
         return MutationCase.selected(CASES);

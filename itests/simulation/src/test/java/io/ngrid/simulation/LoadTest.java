@@ -37,6 +37,18 @@ class LoadTest {
 
     @Test
     @Tag("slow")
+    void restartedVoterCatchesUpOnASaturatedPort() {
+        onSlowPorts(0, Calls.OFFERS, 20_000, true, Disturbance.VOTER_RESTARTS);
+    }
+
+    @Test
+    @Tag("slow")
+    void slowLearnerDoesNotFillTheVoters() {
+        onSlowPorts(0, Calls.OFFERS, 64 << 10, true, Disturbance.SLOW_LEARNER_JOINS);
+    }
+
+    @Test
+    @Tag("slow")
     void elementsThatOutlastTheElectionTimeoutCauseNoElection() {
         onSlowPorts(1, Calls.OFFERS, 1 << 20, true, Disturbance.NONE);
     }

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -55,6 +56,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,9 @@ final class RunningNode extends NodeHandle
 
     /** Additional time for the event loop to respond after that timeout. Only a stuck event loop needs longer. */
     private static final long GRACE_NANOS = 500_000_000L;
+
+    /** A voter with more entries to apply would delay the service if it became the leader. */
+    private static final long MAX_UNAPPLIED_ENTRIES = 10_000;
 
     RunningNode(NGridConfig config, NodeDependencies dependencies) {
         this(new NodeParts(config, dependencies), "");
@@ -93,6 +98,23 @@ final class RunningNode extends NodeHandle
         }
         NodeStatus current = getOrNull(parts.engine.operations().status(index, end - System.nanoTime()), end);
         return current == null ? status() : current;
+    }
+
+    @Override
+    public Optional<String> whyNeeded() {
+        Set<String> notApplied = reports().stream()
+                .filter(report -> report.lagEntries() > MAX_UNAPPLIED_ENTRIES)
+                .map(NodeReport::node)
+                .collect(Collectors.toSet());
+        String reason =
+                getOrNull(parts.engine.operations().whyNeeded(notApplied), System.nanoTime() + STATUS_TIMEOUT_NANOS);
+        return Optional.of(reason == null ? "this node does not respond, so it cannot tell" : reason)
+                .filter(text -> !text.isEmpty());
+    }
+
+    @Override
+    public String olderNodes() {
+        return parts.engine.olderNodes();
     }
 
     /** Returns null on failure or timeout, so that the caller can fall back to the last known status. */

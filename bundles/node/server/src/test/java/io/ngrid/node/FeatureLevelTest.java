@@ -23,6 +23,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeReport;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Observes;
@@ -177,6 +178,39 @@ class FeatureLevelTest {
         await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> level(1) == NEW - 1);
         node(1).endInstallation(token);
         await().atMost(TIMEOUT).until(() -> level(1) == NEW);
+    }
+
+    @Test
+    void olderLearnerPostponesTheRaiseAndOnlyItIsDisconnectedByAForcedOne() {
+        start(1, NEW - 1, Duration.ZERO, 1);
+        offerOn(1, "one");
+        start(2, NEW - 1, Duration.ZERO, 1);
+        start(3, NEW, Duration.ZERO, 1);
+        offerOn(2, "two");
+        offerOn(3, "three");
+
+        start(1, NEW, Duration.ofSeconds(10), 1);
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        node(1).olderNodes().equals("the learner node-2 supports level " + (NEW - 1) + ": upgrade it"));
+        offerOn(2, "four");
+        offerOn(3, "five");
+        assertThat(engine(1).upgradeMillis()).isEqualTo(NodeReport.NO_UPGRADE);
+        long reconnects = peer(3).reconnects();
+
+        assertThat(node(1).upgrade(false)).endsWith("these learners are rejected until you upgrade them: node-2");
+
+        await().atMost(TIMEOUT).until(() -> level(3) == NEW && !peer(2).connected());
+        assertThat(peer(3).reconnects()).isEqualTo(reconnects);
+        assertThat(node(1).olderNodes()).isEmpty();
+        assertThat(level(2)).isEqualTo(NEW - 1);
+    }
+
+    private NodeStatus.PeerView peer(int number) {
+        return node(1).statusNow().peers().stream()
+                .filter(peer -> peer.node().value().equals("node-" + number))
+                .findAny()
+                .orElseThrow();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.ngrid.shell;
 
 import io.ngrid.spi.view.HealthCheck;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.karaf.shell.api.action.Command;
@@ -18,15 +19,24 @@ public final class CheckCommand extends ReportCommand {
     @Option(name = "--ready", description = "Check only whether this node can serve calls")
     private boolean ready;
 
+    @Option(name = "--may-stop", description = "Check only whether the cluster keeps serving if this node stops now")
+    private boolean mayStop;
+
     @Override
     void run(Output out) {
-        if (!ready) {
+        boolean all = !ready && !mayStop;
+        if (all) {
             monitoring().statusNow(); // a readiness probe must not wait for the leader
         }
-        List<HealthCheck> checks =
-                ready ? monitoring().readiness() : monitoring().checks();
+        List<HealthCheck> checks = new ArrayList<>(all ? monitoring().checks() : List.of());
+        if (ready) {
+            checks.addAll(monitoring().readiness());
+        }
+        if (mayStop) {
+            checks.add(monitoring().mayStop());
+        }
         report(out, checks, () -> checks.forEach(out::print));
-        if (!ready && !isJson()) {
+        if (all && !isJson()) {
             // Damage fails no check, because a probe could then restart a node that cannot start again.
             monitoring().allFindings().stream()
                     .filter(finding -> DAMAGE.contains(finding.code()))

@@ -32,6 +32,11 @@ public final class StatusCommand extends TableCommand {
         json.put("backups", backups);
         Table table = StatusTable.of(status, refusedFiles);
         StatusTable.addBackups(table, status, backups);
+        String olderNodes = monitoring().olderNodes();
+        json.put("olderNodes", olderNodes);
+        if (!olderNodes.isEmpty()) {
+            table.row("Level waits", olderNodes);
+        }
         gateways.forEach(gateway -> table.row("Gateway", gateway.describe()));
         if (isForTerminal(out) && !isJson()) {
             StatusVerdict.lines(

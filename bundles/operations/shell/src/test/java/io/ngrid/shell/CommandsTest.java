@@ -645,6 +645,8 @@ class CommandsTest {
         assertThatThrownBy(() -> run(new CheckCommand())).hasMessage("1 of 1 checks failed");
         assertThat(run(new CheckCommand(), "ready", true)).isEqualTo("OK   leader node-2");
         assertThat(caughtUp).isFalse();
+        results.put("mayStop", new HealthCheck(false, "stop", "there is no leader"));
+        assertThatThrownBy(() -> run(new CheckCommand(), "mayStop", true)).hasMessage("1 of 1 checks failed");
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
  * Applies backpressure to proposals when a connected voter lags too far behind [R7].
  *
  * <pre>
- * WITHIN     its lag is below the bound
+ * WITHIN     its lag is below the bound. {@link CatchUpThrottle} may still slow the writes.
  * THROTTLED  its lag has reached the bound. The allowed lag shrinks by half of each acknowledged byte until it equals the
  *            bound, so the follower catches up while writes continue at half its speed. During a snapshot transfer, the
  *            allowed lag grows by half of the bytes transferred.
@@ -25,7 +25,12 @@ final class LagThrottle {
     private final Member member;
     private final long bound;
     private final long timeoutNanos;
+    private final CatchUpThrottle catchUp;
     private State state = State.WITHIN;
+
+    /** Whether its lag stems from an absence or a stall, and has not been below the bound since. */
+    private boolean returning = true;
+
     private long limit;
     private long progressBytes;
     private long lastProgressNanos;
@@ -41,6 +46,7 @@ final class LagThrottle {
         this.member = member;
         this.bound = bound;
         this.timeoutNanos = timeoutNanos;
+        this.catchUp = new CatchUpThrottle(timeoutNanos);
     }
 
     /** Records whether the follower reports a full, slow or hung disk. */
@@ -53,10 +59,24 @@ final class LagThrottle {
         transferNanos = Math.max(0, ReplicationOptions.slowTransferNanos(bytes) - timeoutNanos / 2);
     }
 
-    /** Updates the state with the follower's current lag. */
-    void observe(long bytes, long nowNanos) {
+    /**
+     * Updates the state with the follower's current lag.
+     *
+     * @param backlogBytes see {@link CatchUpThrottle#observe}
+     */
+    void observe(long bytes, long backlogBytes, long nowNanos) {
+        if (diskDegraded || bound == ReplicationOptions.UNLIMITED_LAG_BYTES) {
+            catchUp.reset();
+        } else {
+            // At the bound, its speed cannot be compared with that of the writes.
+            if (returning && state == State.THROTTLED && bytes < bound) {
+                catchUp.throttle(bytes, nowNanos);
+            }
+            catchUp.observe(bytes, backlogBytes, bytes >= bound, nowNanos);
+        }
         if (bytes < bound) {
             elapsedNanos = 0;
+            returning = false;
             clear();
         } else if (state == State.WITHIN) {
             state = State.THROTTLED;
@@ -66,6 +86,7 @@ final class LagThrottle {
         }
         if (state == State.THROTTLED && (diskDegraded || nowNanos - abandonDeadlineNanos() >= 0)) {
             state = State.ABANDONED;
+            returning = true;
             LOG.warn(
                     "follower={} state=left bytesBehind={}: {}, writes no longer wait for it",
                     member,
@@ -81,6 +102,8 @@ final class LagThrottle {
      * flapping follower does not get a new timeout on each reconnect.
      */
     void pause(long nowNanos) {
+        returning = true;
+        catchUp.reset();
         if (state != State.WITHIN) {
             elapsedNanos = Math.min(nowNanos - lastProgressNanos, timeoutNanos);
             state = State.WITHIN;
@@ -95,6 +118,7 @@ final class LagThrottle {
     /** Records that the follower acknowledged more of the log. */
     void onAcked(long bytes, long nowNanos) {
         limit = Math.max(bound, limit - bytes / 2);
+        catchUp.onAcked(bytes, nowNanos);
         recordProgress(bytes, nowNanos);
     }
 
@@ -119,7 +143,8 @@ final class LagThrottle {
     /** Returns how many bytes may be proposed at the given lag, or {@link Long#MAX_VALUE} if there is no limit. */
     long proposalBudget(long bytes) {
         return switch (state) {
-            case WITHIN -> Math.max(1, bound - bytes); // the lag was observed before the current proposals
+            // the lag was observed before the current proposals
+            case WITHIN -> Math.min(Math.max(1, bound - bytes), catchUp.proposalBudget(bytes));
             case THROTTLED -> Math.max(0, limit - bytes);
             case ABANDONED -> Long.MAX_VALUE;
         };
@@ -133,8 +158,12 @@ final class LagThrottle {
         return state == State.ABANDONED;
     }
 
-    /** Returns when the follower will be abandoned unless it makes progress. */
-    long abandonDeadlineNanos() {
+    /** Returns when the state changes unless the follower makes progress. */
+    long deadlineNanos() {
+        return Math.min(abandonDeadlineNanos(), catchUp.deadlineNanos());
+    }
+
+    private long abandonDeadlineNanos() {
         return state == State.THROTTLED ? lastProgressNanos + timeoutNanos + transferNanos : Long.MAX_VALUE;
     }
 

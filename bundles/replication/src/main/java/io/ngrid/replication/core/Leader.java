@@ -224,7 +224,7 @@ final class Leader {
         }
         followers.values().forEach(follower -> {
             follower.sendPending(local.commitment.index(), selector, out, nowNanos);
-            follower.observe(nowNanos);
+            follower.observe(local.commitment.index(), nowNanos);
         });
         local.commitment.release(releasable(), out);
         Member voter = transferTarget == null ? null : local.configuration().voter(transferTarget);
@@ -290,12 +290,30 @@ final class Leader {
     long proposalBudget() {
         long room = Long.MAX_VALUE;
         for (Progress follower : followers.values()) {
-            if (local.configuration().voter(follower.member().node())
-                    != null) { // includes a learner that replaces a voter's lost storage
+            if (hasVoterId(follower)) {
                 room = Math.min(room, follower.proposalBudget());
             }
         }
         return room;
+    }
+
+    /** Returns the index up to which the voters whose lag is bounded by backpressure do not need the log [C1]. */
+    long boundedIndex() {
+        long index = Long.MAX_VALUE;
+        if (local.options.maxLagBytes() == ReplicationOptions.UNLIMITED_LAG_BYTES) {
+            return index;
+        }
+        for (Progress follower : followers.values()) {
+            if (hasVoterId(follower) && !follower.isAbandoned()) {
+                index = Math.min(index, follower.releasable());
+            }
+        }
+        return index;
+    }
+
+    /** This includes a learner that replaces a voter's lost storage. */
+    private boolean hasVoterId(Progress follower) {
+        return local.configuration().voter(follower.member().node()) != null;
     }
 
     long noOpIndex() {

@@ -250,12 +250,12 @@ final class Progress {
      * Updates the lag after every event. A connected follower whose position is unknown is assumed to lack the whole
      * log. An abandoned follower stays abandoned when the log is compacted past it.
      */
-    void observe(long nowNanos) {
+    void observe(long commitIndex, long nowNanos) {
         lag.setAwaitedBytes(inFlight.isEmpty() ? 0 : inFlight.getFirst().bytes);
         if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
         } else if (!lag.isAbandoned() || Math.max(match, pinned) >= log.firstIndex() - 1) {
-            lag.observe(lagBytes(), nowNanos);
+            lag.observe(lagBytes(), backlogBytes(commitIndex), nowNanos);
         }
     }
 
@@ -271,6 +271,15 @@ final class Progress {
 
     private long lagBytes() {
         return log.bytesAfter(Math.max(match, pinned));
+    }
+
+    private long backlogBytes(long commitIndex) {
+        return mode == Mode.STREAM && next <= commitIndex ? log.bytesAfter(next - 1) - log.bytesAfter(commitIndex) : 0;
+    }
+
+    /** Returns whether writes no longer wait for it, although it is connected [R7]. */
+    boolean isAbandoned() {
+        return lag.isAbandoned();
     }
 
     /** Restarts probing if the log was compacted past the next index [R7]. */
@@ -290,8 +299,7 @@ final class Progress {
 
     long deadlineNanos() {
         return Math.min(
-                Math.min(batchDeadlineNanos, announceDeadlineNanos),
-                Math.min(retryNanos(), lag.abandonDeadlineNanos()));
+                Math.min(batchDeadlineNanos, announceDeadlineNanos), Math.min(retryNanos(), lag.deadlineNanos()));
     }
 
     private long retryNanos() {

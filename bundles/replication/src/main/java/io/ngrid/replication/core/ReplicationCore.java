@@ -262,6 +262,7 @@ public final class ReplicationCore implements Replication {
                 leader == null ? 0 : leader.answerableIndex(),
                 leader == null ? 0 : leader.noOpIndex(),
                 local.commitment.release(),
+                leader == null ? Long.MAX_VALUE : leader.boundedIndex(),
                 leader == null ? List.of() : leader.progress());
     }
 }

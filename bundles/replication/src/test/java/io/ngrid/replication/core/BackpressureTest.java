@@ -98,6 +98,18 @@ class BackpressureTest {
         assertThat(proposed).isBetween(120, 140); // it must make up 200 - 64 entries while writes run at half its speed
     }
 
+    @Test
+    void onlyVotersThatCanSlowTheWritesAreExemptFromTheCapOnRetention() {
+        propose(70);
+        assertThat(leader.core.view().boundedIndex()).isEqualTo(2);
+        leader.now += LAG_TIMEOUT;
+        leader.tick();
+        leader.handle(new ReplicationEvent.SnapshotPinned(THREE, 3));
+        assertThat(leader.core.view().releaseIndex()).isEqualTo(3);
+        assertThat(leader.core.view().boundedIndex())
+                .isEqualTo(leader.log.last().index());
+    }
+
     /** The follower's disk hangs, but its heartbeats continue. */
     @Test
     void H18_abandonsStalledVoterUntilItMakesProgress() {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Observations of the cluster from this node. Only {@link #statusNow} blocks. */
+/** Observations of the cluster from this node. Only {@link #statusNow} and {@link #mayStop} block. */
 public interface Monitoring {
     /** The latest published status. */
     NodeStatus status();
@@ -21,6 +21,20 @@ public interface Monitoring {
     List<HealthCheck> checks();
     /** The checks that determine whether this node can serve calls. Dead letters are not among them. */
     List<HealthCheck> readiness();
+    /**
+     * Passes if the cluster keeps serving without this node.
+     *
+     * @since 1.11
+     */
+    HealthCheck mayStop();
+
+    /**
+     * See {@link io.ngrid.spi.view.NodeView#olderNodes}.
+     *
+     * @since 1.11
+     */
+    String olderNodes();
+
     /** Fails only if this node does not recover without an operator or a restart. */
     HealthCheck liveness();
     /** Why configuration files and certificates were rejected. */
@@ -36,7 +50,7 @@ public interface Monitoring {
         return findings();
     }
     /**
-     * The least time until the feature level rises automatically, which ends the possibility of a downgrade. Empty unless all voters support
+     * The least time until the feature level rises automatically, which ends the possibility of a downgrade. Empty unless all voters and connected learners support
      * a higher level.
      *
      * @since 1.9

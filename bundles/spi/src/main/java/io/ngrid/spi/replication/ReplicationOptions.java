@@ -34,6 +34,9 @@ public record ReplicationOptions(
         long maxLagBytes,
         long lagTimeoutNanos,
         long retryNanos) {
+    /** The value of {@code maxLagBytes} with which writes wait for no follower: 1 TiB. */
+    public static final long UNLIMITED_LAG_BYTES = 1L << 40;
+
     /** Default of {@code maxBatchBytes}: 1 MiB. */
     public static final int DEFAULT_MAX_BATCH_BYTES = 1 << 20;
 

@@ -13,6 +13,8 @@ import java.util.List;
  * @param answerableIndex on a leader, see {@link ReplicationEffect.Answerable}; otherwise 0
  * @param noOpIndex on a leader, the index of its no-op, which must be applied before it serves clients; otherwise 0
  * @param releaseIndex see {@link ReplicationEffect.Releasable}
+ * @param boundedIndex on a leader, the index up to which the voters that can slow the writes do not need the log; otherwise the highest
+ *     value. The log after it is exempt from the cap on retention [C1]
  * @param progress on a leader, the progress of each follower; otherwise empty
  */
 public record ReplicationView(
@@ -21,6 +23,7 @@ public record ReplicationView(
         long answerableIndex,
         long noOpIndex,
         long releaseIndex,
+        long boundedIndex,
         List<Progress> progress) {
     /**
      * The replication progress of a follower.

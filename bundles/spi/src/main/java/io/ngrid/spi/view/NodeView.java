@@ -41,6 +41,26 @@ public interface NodeView {
     }
 
     /**
+     * Tells whether this node may stop now. It may if it does not vote, or if enough other voters are healthy, connected and up to date.
+     *
+     * @return why writes would stop or stall without this node; empty if it may stop
+     * @since 1.11
+     */
+    default Optional<String> whyNeeded() {
+        return Optional.of("this view cannot tell");
+    }
+
+    /**
+     * Describes the voters and learners that keep the feature level below the highest that this node supports.
+     *
+     * @return the description; empty if there are none
+     * @since 1.11
+     */
+    default String olderNodes() {
+        return "";
+    }
+
+    /**
      * Verifies the written part of all of the node's files while the node keeps running. Read-only. Blocks until all
      * files have been read.
      *

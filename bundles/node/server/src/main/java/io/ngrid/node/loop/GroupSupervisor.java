@@ -291,9 +291,7 @@ final class GroupSupervisor implements GroupHost {
 
     /** The log must not reach a node that does not support its level. The repeated handshake refuses that node [U1]. */
     void disconnectOlderPeers() {
-        if (node.upgrades.hasPeerBelow(node.identity.get().level())) {
-            node.reconnect();
-        }
+        node.upgrades.peersBelow(node.identity.get().level()).forEach(node::disconnect);
     }
 
     // ---- failures

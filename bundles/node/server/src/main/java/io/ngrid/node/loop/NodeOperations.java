@@ -19,6 +19,7 @@ import io.ngrid.spi.view.RefusedException;
 import io.ngrid.spi.view.Transferred;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -229,6 +230,12 @@ public final class NodeOperations {
      */
     public CompletableFuture<Transferred> transferLeadership(@Nullable NodeId to) {
         return submit(result -> node.transfers.transfer(to, node.group(), node.now(), result));
+    }
+
+    /** See {@link io.ngrid.node.loop.status.StatusBuilder#whyNeeded}. */
+    public CompletableFuture<String> whyNeeded(Set<String> notApplied) {
+        return submit(result -> result.complete(node.status.whyNeeded(
+                supervisor.publishStatus(node.now()), node.self(), node.group(), notApplied, node.now())));
     }
 
     /**

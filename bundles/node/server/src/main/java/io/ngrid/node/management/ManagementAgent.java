@@ -309,6 +309,7 @@ public final class ManagementAgent implements AutoCloseable {
                 Stream.of(
                                 containerProblems(),
                                 addresses.problems(status),
+                                LaggingLearners.of(status),
                                 FailingListeners.of(listeners),
                                 keyChecks.problems().limit(MAX_PROBLEMS),
                                 scheduler.problems().limit(MAX_PROBLEMS))

@@ -13,6 +13,7 @@ import io.ngrid.api.Replace;
 import io.ngrid.api.TlsVerify;
 import io.ngrid.node.schedule.CronFields;
 import io.ngrid.node.schedule.Occurrences;
+import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.settings.ConfigKey;
 import io.ngrid.spi.settings.ConfigKey.Section;
 import io.ngrid.spi.settings.Value;
@@ -36,7 +37,7 @@ public final class NodeSettings {
     public static final String DATA_DIRECTORY = "data.directory";
 
     /** The value of {@code replication.lag.max = unlimited}. It is the largest that {@link NGridConfig} accepts. */
-    public static final long UNLIMITED_LAG = 1L << 40;
+    public static final long UNLIMITED_LAG = ReplicationOptions.UNLIMITED_LAG_BYTES;
 
     private static final NGridConfig DEFAULTS = NGridConfig.builder().build();
     private static final Map<String, NodeOption<?>> OPTIONS = new TreeMap<>();
@@ -297,9 +298,10 @@ public final class NodeSettings {
                     ConfigKey.of("upgrade.settle", Value.DURATION, Builder::upgradeSettle)
                             .byDefault(DEFAULTS.upgradeSettle())
                             .within("`0s` to `30d`")
-                            .described("How long all voters must run a new version before the [feature level"
-                                    + " rises](../operate/upgrading.md#raise-the-feature-level). Until then, each node can be"
-                                    + " rolled back. The leader's value applies.")));
+                            .described(
+                                    "How long all voters and connected learners must run a new version before the [feature level"
+                                            + " rises](../operate/upgrading.md#raise-the-feature-level). Until then, each node can be"
+                                            + " rolled back. The leader's value applies.")));
 
     private NodeSettings() {}
 

@@ -37,7 +37,7 @@ final class Findings {
             link-broken node-unreachable node-not-serving voter-behind disk-replaced storage-damaged files-kept membership peers-outdated elections gateway realm-unavailable
             disk-low node-memory queue-memory queue-disk maps-memory queue-full copy-too-large backup-failed backup-overdue
             codec-missing component-failed listener-refused listener-failing handler-hung key-blocked not-selected retrying stalled singleton-overdue schedule-blocked schedule-overdue schedule-dropped no-consumer messages-missed
-            leases-endangered writes-throttled node-lagging disk-slow node-slow certificate""".split("\\s"));
+            leases-endangered writes-throttled learner-behind node-lagging disk-slow node-slow certificate""".split("\\s"));
 
     /** There can be many of these, and they can wait. */
     private static final List<String> LAST = List.of("paused", "dead-letters");

@@ -77,7 +77,8 @@ final class ImpairmentFindings {
                 "voter-behind",
                 voter,
                 voter + " is far behind, so it lacks recent writes and adds no fault tolerance.",
-                "Let it catch up before you stop another voter. If it does not, write less, or check its network, disk and CPU.");
+                "Let it catch up before you stop another voter. Writes can be slower meanwhile. If it does not catch up, write less, or"
+                        + " check its network, disk and CPU.");
     }
 
     private static Optional<Finding> endangeredLeases(String node, long delayMillis) {

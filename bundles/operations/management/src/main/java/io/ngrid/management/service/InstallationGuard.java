@@ -2,10 +2,8 @@ package io.ngrid.management.service;
 
 import io.ngrid.api.NGridException;
 import io.ngrid.spi.view.LockView;
-import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,9 +11,6 @@ import java.util.function.Consumer;
 record InstallationGuard(NodeView view) {
     /** That of release 1.5.0. Older ones lack MBean attributes that the installer reads. */
     private static final int OLDEST_LEVEL = 10;
-
-    /** A voter that lags further would stall writes if the quorum depended on it. */
-    private static final long MAX_LAG_ENTRIES = 10_000;
 
     /**
      * Takes the lock, and checks the cluster under it.
@@ -41,7 +36,7 @@ record InstallationGuard(NodeView view) {
             }
             NodeStatus status = view.statusNow();
             checkLevel(release, status);
-            whyNeeded(status, view.reports())
+            view.whyNeeded()
                     .ifPresent(reason -> override("the cluster cannot spare this node: " + reason, force, warnings));
             return token;
         } catch (RuntimeException e) {
@@ -90,11 +85,15 @@ record InstallationGuard(NodeView view) {
         holder().filter(this::isAbandoned).ifPresent(lock -> view.endInstallation(lock.token()));
         long token = view.beginInstallation(version);
         if (token == 0) {
-            throw refused(holder().map(LockView::node).orElse("another node")
-                    + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
-                    + LockView.INSTALLATION);
+            throw refused(holder().map(InstallationGuard::describe).orElse("another node is installing a release"));
         }
         return token;
+    }
+
+    static String describe(LockView lock) {
+        return lock.node()
+                + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
+                + LockView.INSTALLATION;
     }
 
     Optional<LockView> holder() {
@@ -111,28 +110,6 @@ record InstallationGuard(NodeView view) {
                 || status.peers().stream()
                         .anyMatch(peer -> peer.node().value().equals(lock.node())
                                 && peer.version().startsWith("1.5."));
-    }
-
-    /** Why writes would stop while this node restarts, if they would. */
-    private static Optional<String> whyNeeded(NodeStatus status, List<NodeReport> reports) {
-        if (!status.voters().contains(status.node())) {
-            return Optional.empty();
-        }
-        List<String> behind = status.peers().stream()
-                .filter(peer -> peer.connected() && peer.voter())
-                .map(peer -> peer.node().value())
-                .filter(peer -> reports.stream()
-                        .anyMatch(report -> report.node().equals(peer) && report.lagEntries() > MAX_LAG_ENTRIES))
-                .toList();
-        int spare = status.quorums().mayFail();
-        if (spare > behind.size()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                spare == 0
-                        ? status.quorums().heard() + " of " + status.voters().size()
-                                + " voters are available, and none of them may fail"
-                        : String.join(", ", behind) + " must catch up first");
     }
 
     private static void override(String obstacle, boolean force, Consumer<String> warnings) {

@@ -114,6 +114,24 @@ final class NodeMonitoring implements Monitoring {
     }
 
     @Override
+    public HealthCheck mayStop() {
+        NodeStatus status = view.statusNow();
+        Optional<String> obstacle = view.whyNeeded()
+                .or(() -> new InstallationGuard(view)
+                        .holder()
+                        .filter(lock -> status.voters().contains(status.node()))
+                        .filter(lock -> !lock.broken()
+                                && !lock.node().equals(status.node().value()))
+                        .map(InstallationGuard::describe));
+        return new HealthCheck(obstacle.isEmpty(), "stop", obstacle.orElse("the cluster does not need this node"));
+    }
+
+    @Override
+    public String olderNodes() {
+        return view.olderNodes();
+    }
+
+    @Override
     public HealthCheck liveness() {
         NodeStatus status = status();
         boolean stopped = status.state() == NodeState.DEGRADED

@@ -94,6 +94,15 @@ final class SetupFindings {
                         node,
                         problem,
                         "List the voters' addresses in its peers. Otherwise it cannot find its cluster after a disk replacement.");
+            case LEARNER_BEHIND ->
+                new Finding(
+                        Finding.Severity.WARNING,
+                        "learner-behind",
+                        Subject.NODE,
+                        problem.name(),
+                        problem.detail(),
+                        "This is normal after a long absence. If it persists, its link or disk is slower than the writes, and its local"
+                                + " data is old. Write less, give it a faster link, or stop it and connect its applications to a voter.");
             case SCHEDULE_BLOCKED, SCHEDULE_DIFFERS, SCHEDULE_CLOCK -> null; // see ScheduleFindings
             case FILE_IGNORED ->
                 warning(

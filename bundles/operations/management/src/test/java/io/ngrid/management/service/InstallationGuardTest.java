@@ -48,6 +48,7 @@ class InstallationGuardTest {
         NGridNode node = cluster.node(number);
         await().atMost(Timeouts.HANG)
                 .until(() -> node.canServe()
+                        && view(number).whyNeeded().isEmpty() == (voters > 0)
                         && view(number).status().quorums().mayFail() == voters
                         && view(number).reports().stream().allMatch(report -> report.lagEntries() < 100));
     }
@@ -90,7 +91,9 @@ class InstallationGuardTest {
         awaitSpare(1, 0);
 
         assertThatThrownBy(() -> admit(1, NEXT, false))
-                .hasMessageContainingAll("cannot spare this node: 2 of 3 voters", "--force");
+                .hasMessageContainingAll(
+                        "cannot spare this node: writes need 2 of 3 voters, and 1 would remain: node-2 is unreachable",
+                        "--force");
         assertThat(admit(3, NEXT, true)).isPositive();
     }
 }

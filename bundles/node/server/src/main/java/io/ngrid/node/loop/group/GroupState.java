@@ -12,10 +12,10 @@ final class GroupState {
     long epoch;
     long commitIndex;
 
-    /** The index up to which the voters no longer need this node's log. */
+    /** The index up to which the followers no longer need this node's log. */
     long releaseIndex;
 
-    /** The index up to which the log exceeds what may be retained for them; 0 if there is no cap [C1]. */
+    /** The index up to which the log exceeds what may be retained for them [C1]. */
     long cappedIndex;
 
     @Nullable

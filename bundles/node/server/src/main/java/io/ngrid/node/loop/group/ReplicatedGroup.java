@@ -71,7 +71,7 @@ public final class ReplicatedGroup {
     private final BackgroundCheck check;
     private final MetadataDamage metadataDamage;
     private final SnapshotReceiver snapshots;
-    private final @Nullable RetentionCap retention;
+    private final RetentionCap retention;
     private final FsyncMonitor fsyncs;
     private final StorageMonitor storage;
     private final MemoryBudget memory;
@@ -122,7 +122,7 @@ public final class ReplicatedGroup {
         checkpointer.bind(applier.applier(), lanes);
         reader = new ElementReader(store.bodies(), lanes.reader(), lanes.apply(), lanes.loop());
         snapshots = new SnapshotReceiver(store.checkpoints(), lanes, new SnapshotHost());
-        retention = NodeSettings.isLagUnlimited(config) ? new RetentionCap(store, now) : null;
+        retention = new RetentionCap(store, now);
         fsyncs = new FsyncMonitor(self.node(), timeoutNanos);
         storage = new StorageMonitor(space, fsyncs, reader, checkpointer);
         memory = new MemoryBudget(self.node(), memoryOptions, initial, now);
@@ -322,8 +322,9 @@ public final class ReplicatedGroup {
             repairer.tick(check, state.now);
             metadataDamage.tick(configuration(), state.now);
         }
-        if (retention != null && !closed && !state.degraded) {
-            state.cappedIndex = retention.update(room.availableBytes(), state.now);
+        if (!closed && !state.degraded && retention.isDue(state.releaseIndex, state.now)) {
+            state.cappedIndex = Math.min(
+                    retention.index(room.availableBytes()), replicationView().boundedIndex());
         }
         checkpointer.tick(
                 state(), releaseIndex(), full.isPresent() || room.exceedsShare(room.largestBytes(), 0), state.now);

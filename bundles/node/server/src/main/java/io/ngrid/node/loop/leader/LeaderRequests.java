@@ -379,9 +379,11 @@ public final class LeaderRequests {
         }
         for (ProposalGate.Queued queued : gate.removeExpired()) {
             limiter.release(queued.request());
+            List<NodeId> lagging = log.laggingVoters();
             String message = admission.isWindowFull(state)
                     ? "memory is low, so writes are waiting until earlier ones are applied"
-                    : "writes are waiting for " + log.laggingVoters() + " to catch up with the leader";
+                    : "writes are waiting for " + (lagging.isEmpty() ? "a voter" : lagging)
+                            + " to catch up with the leader";
             reject(queued.from(), queued.request(), new Rejection(RejectReason.OVERLOADED, message));
         }
         reads.expire(now);

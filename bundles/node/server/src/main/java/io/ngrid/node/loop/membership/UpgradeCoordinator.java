@@ -10,19 +10,24 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the feature levels that nodes support, and raises the cluster's level on the leader [U1] once all voters are
  * connected and each has supported the new level for {@code upgrade.settle}. A disconnected voter blocks the upgrade,
- * because it may come back with the older version. Event loop only.
+ * because it may come back with the older version. An older learner blocks it until it has been upgraded or absent for that time.
+ * Event loop only.
  */
 public final class UpgradeCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeCoordinator.class);
@@ -36,6 +41,10 @@ public final class UpgradeCoordinator {
     private final Connections connections;
     private final long startedNanos;
     private final Map<NodeId, Advertised> advertised = new HashMap<>();
+
+    /** When a learner that supports at most this level was last connected. A new learner of the current release postpones nothing. */
+    private final NavigableMap<Integer, Long> learnerSeenNanos = new TreeMap<>();
+
     private long checkedNanos;
     private volatile String olderNodes = "";
     private volatile long upgradeMillis = NodeReport.NO_UPGRADE;
@@ -64,18 +73,20 @@ public final class UpgradeCoordinator {
         Configuration configuration = group.configuration();
         if (configuration.level() >= knownLevel) {
             upgradeMillis = NodeReport.NO_UPGRADE;
+            olderNodes = "";
         }
         if (!isDue(configuration.level(), now)) {
             return;
         }
-        olderNodes = blockers(configuration);
-        upgradeMillis = commonLevel(configuration) > configuration.level()
+        observeLearners(configuration, now);
+        olderNodes = olderNodes(configuration);
+        int common = automaticLevel(configuration);
+        upgradeMillis = common > configuration.level()
                 ? TimeUnit.NANOSECONDS.toMillis(unsettledNanos(configuration, now))
                 : NodeReport.NO_UPGRADE;
         if (!group.canReconfigure() || configuration.isJoint()) {
             return;
         }
-        int common = commonLevel(configuration);
         if (common > configuration.level()
                 && isSettled(configuration, now)
                 && installation(group).isEmpty()) {
@@ -84,7 +95,21 @@ public final class UpgradeCoordinator {
         }
     }
 
-    /** The most recent result of {@link #blockers}, as text. Any thread. */
+    void observeLearners(Configuration configuration, long now) {
+        learnersBelow(knownLevel, configuration).forEach(learner -> learnerSeenNanos.put(learner.level, now));
+    }
+
+    /** Describes the voters and learners that prevent an automatic raise; empty if there are none. */
+    String olderNodes(Configuration configuration) {
+        return Stream.concat(
+                        Stream.of(blockers(configuration)).filter(voters -> !voters.isEmpty()),
+                        learnersBelow(knownLevel, configuration).stream()
+                                .map(learner -> "the learner " + learner.member.node() + " supports level "
+                                        + learner.level + ": upgrade it"))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** The most recent result of {@link #olderNodes(Configuration)}. Any thread. */
     public String olderNodes() {
         return olderNodes;
     }
@@ -123,8 +148,16 @@ public final class UpgradeCoordinator {
                     + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
         }
         int common = commonLevel(considered);
+        String lockedOut = lockedOut(common, configuration); // the proposal disconnects them
         group.proposeConfiguration(configuration.atLevel(common));
-        return "the cluster goes from feature level " + configuration.level() + " to " + common;
+        return "the cluster goes from feature level " + configuration.level() + " to " + common + lockedOut;
+    }
+
+    String lockedOut(int level, Configuration configuration) {
+        String learners = learnersBelow(level, configuration).stream()
+                .map(learner -> learner.member.node().value())
+                .collect(Collectors.joining(", "));
+        return learners.isEmpty() ? "" : "; these learners are rejected until you upgrade them: " + learners;
     }
 
     /** Describes a running installation, which may yet put an older release on its node. */
@@ -144,10 +177,29 @@ public final class UpgradeCoordinator {
         return new Configuration(configuration.cluster(), connected, 0, configuration.level());
     }
 
-    /** Whether any connected node does not support the level. */
-    public boolean hasPeerBelow(int level) {
+    /** The connected nodes that do not support the level. */
+    public List<Member> peersBelow(int level) {
+        return connectedBelow(level).map(Advertised::member).toList();
+    }
+
+    private Stream<Advertised> connectedBelow(int level) {
         return advertised.values().stream()
-                .anyMatch(other -> other.level < level && connections.isConnected(other.member));
+                .filter(other -> other.level < level && connections.isConnected(other.member))
+                .sorted(Comparator.comparing(other -> other.member.node()));
+    }
+
+    private List<Advertised> learnersBelow(int level, Configuration configuration) {
+        return connectedBelow(level)
+                .filter(other -> !configuration.isVoter(other.member)
+                        && !configuration.removed().contains(other.member))
+                .toList();
+    }
+
+    /** The highest level that all voters and connected learners support. */
+    int automaticLevel(Configuration configuration) {
+        return learnersBelow(knownLevel, configuration).stream()
+                .mapToInt(Advertised::level)
+                .reduce(commonLevel(configuration), Math::min);
     }
 
     /** The highest level that all voters support. */
@@ -159,7 +211,7 @@ public final class UpgradeCoordinator {
         return common;
     }
 
-    /** Whether all voters are connected and have supported {@link #commonLevel} for the settle period. */
+    /** Whether all voters are connected, and no node below {@link #automaticLevel} has been for the settle period. */
     boolean isSettled(Configuration configuration, long now) {
         return configuration.voters().stream().allMatch(this::isReachable) && unsettledNanos(configuration, now) == 0;
     }
@@ -169,6 +221,10 @@ public final class UpgradeCoordinator {
         for (Member voter : configuration.voters()) {
             Advertised peer = voter.node().equals(self) ? null : advertised.get(voter.node());
             longest = Math.max(longest, settleNanos - (now - (peer == null ? startedNanos : peer.sinceNanos)));
+        }
+        for (long seenNanos :
+                learnerSeenNanos.headMap(automaticLevel(configuration)).values()) {
+            longest = Math.max(longest, settleNanos - (now - seenNanos));
         }
         return longest;
     }

@@ -4,7 +4,7 @@ import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Group;
 
 /**
- * Limits the log that is retained for lagging followers and their snapshots, if no throttle does [C1].
+ * Limits the log that is retained for learners, and for the voters that writes do not wait for, and for their snapshots [C1].
  *
  * <p>The cap grows with the stored data. If a link is faster than the writes, the log then stays within the cap during a snapshot, so one
  * snapshot suffices. Event loop only.
@@ -17,11 +17,19 @@ public final class RetentionCap {
 
     private final Group store;
     private long checkedNanos;
-    private long index;
 
     public RetentionCap(Group store, long now) {
         this.store = store;
         this.checkedNanos = now;
+    }
+
+    /** Returns whether to compute the index again. That is unnecessary while no follower delays the compaction. */
+    public boolean isDue(long releaseIndex, long now) {
+        if (now - checkedNanos < INTERVAL_NANOS) {
+            return false;
+        }
+        checkedNanos = now;
+        return releaseIndex < store.checkpoints().index();
     }
 
     /**
@@ -29,14 +37,10 @@ public final class RetentionCap {
      *
      * @param availableBytes the space that can be used before the disk counts as full
      */
-    public long update(long availableBytes, long now) {
-        if (now - checkedNanos >= INTERVAL_NANOS) {
-            checkedNanos = now;
-            long segment = store.log().segmentBytes();
-            long wanted = Math.max(MIN_SEGMENTS * segment, store.copyBytes());
-            index = lowestIndexWithin(Math.max(segment, Math.min(wanted, availableBytes)));
-        }
-        return index;
+    public long index(long availableBytes) {
+        long segment = store.log().segmentBytes();
+        long wanted = Math.max(MIN_SEGMENTS * segment, store.copyBytes());
+        return lowestIndexWithin(Math.max(segment, Math.min(wanted, availableBytes)));
     }
 
     /** Releases no more than necessary, because another follower may lag less. */

@@ -25,6 +25,9 @@ final class ImpairmentTracker {
     /** A voter is far behind if it lacks an entry that was committed this long ago. Unlike bytes, every node can measure that. */
     private static final long BEHIND_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A voter that lacks an entry of this age would stall the writes noticeably if the quorum came to depend on it. */
+    private static final long STALLING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** Each acknowledgement can take a slow voter's lag below its limit for a moment. */
     private static final long LAG_GAP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -64,6 +67,13 @@ final class ImpairmentTracker {
                 throttling.update(awaited, now),
                 behind.update(farBehind(group, voters, heartbeats, now), now),
                 TimeUnit.NANOSECONDS.toMillis(renewalDelayNanos));
+    }
+
+    /** Returns whether a log that ends at this index is recent enough to replace that of another voter in the quorum. */
+    boolean isCurrent(long lastIndex, long now) {
+        return recentCommits.stream()
+                .filter(commit -> commit.equals(recentCommits.getFirst()) || now - commit.nanos >= STALLING_NANOS)
+                .allMatch(commit -> lastIndex >= commit.index);
     }
 
     private List<NodeId> reachedOnlyByPeers(List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats) {

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.status;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -59,6 +61,39 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks, 
 
     /** Names the voters that are not healthy, and the consequence; empty if there are none. */
     String describe() {
+        String problems = problems();
+        return problems.isEmpty() ? "" : problems + ": " + consequence() + remedy();
+    }
+
+    /**
+     * Explains why the other voters could not serve without this one; empty if they could.
+     *
+     * @param reaches whether the first voter hears the second
+     */
+    String whyNeeded(Member self, BiPredicate<NodeId, NodeId> reaches) {
+        for (VoterSet voters : configuration.voterSets()) {
+            List<NodeId> healthy = voters.members().stream()
+                    .filter(voter -> !voter.equals(self) && condition(voter) == Condition.HEALTHY)
+                    .map(Member::node)
+                    .toList();
+            long linked = healthy.stream()
+                    .mapToLong(one -> healthy.stream()
+                            .filter(other ->
+                                    one.equals(other) || (reaches.test(one, other) && reaches.test(other, one)))
+                            .count())
+                    .max()
+                    .orElse(0);
+            int needed = needed(voters);
+            if (linked < needed) {
+                String cause = healthy.size() >= needed ? "the others do not reach each other" : problems();
+                return "writes need " + needed + " of " + voters.members().size() + " voters, and " + linked
+                        + " would remain" + (cause.isEmpty() ? "" : ": " + cause + remedy());
+            }
+        }
+        return "";
+    }
+
+    private String problems() {
         List<String> problems = new ArrayList<>();
         for (Condition condition : Condition.values()) {
             List<Member> voters = configuration.allVoters().stream()
@@ -69,7 +104,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks, 
                         + (voters.size() == 1 ? condition.singular : condition.plural));
             }
         }
-        return problems.isEmpty() ? "" : String.join("; ", problems) + ": " + consequence() + remedy();
+        return String.join("; ", problems);
     }
 
     private String remedy() {

@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -285,6 +286,42 @@ public final class StatusBuilder {
                 identity.version(),
                 group == null ? List.of() : views.topics(),
                 group == null ? List.of() : views.temporaryQueues());
+    }
+
+    /**
+     * Explains why writes would stop or stall without this node; empty if they would not [M9].
+     *
+     * @param status the status that has just been built
+     * @param notApplied the nodes that have not applied much of their log
+     */
+    public String whyNeeded(
+            NodeStatus status, Member self, @Nullable ReplicatedGroup group, Set<String> notApplied, long now) {
+        if (!isInService(status.state())) {
+            return "";
+        }
+        if (group == null) {
+            return "this node is " + status.state() + ", so it cannot tell";
+        }
+        if (!group.configuration().isVoter(self)) {
+            return "";
+        }
+        Map<NodeId, Heartbeat> heartbeats =
+                peers.recentHeartbeats(now, config.electionTimeout().toNanos());
+        Impairments lasting = status.activity().stability().impairments();
+        List<String> behind = heartbeats.entrySet().stream()
+                .filter(peer -> notApplied.contains(peer.getKey().value())
+                        || lasting.votersBehind().contains(peer.getKey().value())
+                        || !impairmentTracker.isCurrent(peer.getValue().last().index(), now))
+                .map(peer -> peer.getKey().value())
+                .toList();
+        String reason = health(
+                        self, status.state(), group, new Impairments(lasting.brokenLinks(), List.of(), behind, 0), now)
+                .whyNeeded(
+                        self,
+                        (one, other) -> Objects.requireNonNull(heartbeats.get(one))
+                                .reachable()
+                                .contains(other));
+        return reason.isEmpty() && status.leader() == null ? "there is no leader" : reason;
     }
 
     private boolean isReplaying(GridState state, @Nullable ReplicatedGroup group, @Nullable Heartbeat leaderHeartbeat) {

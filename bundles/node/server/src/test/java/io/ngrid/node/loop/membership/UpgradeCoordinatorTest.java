@@ -78,10 +78,40 @@ class UpgradeCoordinatorTest {
     @Test
     void reportsOlderPeerOnlyWhileConnected() {
         connect(one, 0, 0);
-        assertThat(upgrades.hasPeerBelow(0)).isFalse();
-        assertThat(upgrades.hasPeerBelow(1)).isTrue();
+        assertThat(upgrades.peersBelow(0)).isEmpty();
+        assertThat(upgrades.peersBelow(1)).containsExactly(one);
         connections.disconnected(one);
-        assertThat(upgrades.hasPeerBelow(1)).isFalse();
+        assertThat(upgrades.peersBelow(1)).isEmpty();
+    }
+
+    @Test
+    void olderLearnerBlocksUntilItHasBeenAbsentOrUpgradedForTheSettlePeriod() {
+        Member learner = LeaderScript.member(4);
+        connect(one, 1, 0);
+        connect(two, 1, 0);
+        connect(learner, 0, 0);
+        upgrades.observeLearners(voters, 9_000);
+        assertThat(upgrades.automaticLevel(voters)).isZero();
+        assertThat(upgrades.olderNodes(voters)).isEqualTo("the learner node-4 supports level 0: upgrade it");
+        assertThat(upgrades.blockers(voters)).as("for level-raise").isEmpty();
+        assertThat(upgrades.lockedOut(1, voters)).endsWith("until you upgrade them: node-4");
+
+        connections.disconnected(learner);
+        assertThat(upgrades.automaticLevel(voters)).isEqualTo(1);
+        assertThat(upgrades.isSettled(voters, 9_000 + SETTLE - 1))
+                .as("it may be restarting")
+                .isFalse();
+        assertThat(upgrades.isSettled(voters, 9_000 + SETTLE)).isTrue();
+    }
+
+    @Test
+    void newLearnerOfTheCurrentReleasePostponesNothing() {
+        connect(one, 1, 0);
+        connect(two, 1, 0);
+        connect(LeaderScript.member(4), 1, SETTLE);
+        upgrades.observeLearners(voters, SETTLE);
+
+        assertThat(upgrades.isSettled(voters, SETTLE)).isTrue();
     }
 
     @Test

@@ -32,7 +32,7 @@ class RetentionCapTest {
                     default -> self;
                 });
 
-        assertThat(1_000 - new RetentionCap(store, 0).update(availableBytes, 1_000_000_000L))
+        assertThat(1_000 - new RetentionCap(store, 0).index(availableBytes))
                 .as(what)
                 .isEqualTo(retainedBytes);
     }

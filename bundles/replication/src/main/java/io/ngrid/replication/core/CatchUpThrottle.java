@@ -1,0 +1,108 @@
+package io.ngrid.replication.core;
+
+/**
+ * Slows proposals for a voter that is as fast as the writes, but stays behind within the bound of {@link LagThrottle} [R7]. That happens
+ * when the writes saturate the leader's port, or disks of equal speed. A slower voter is left to that bound, and a faster one needs no help.
+ *
+ * <p>The speeds can only be compared while writes are not slowed, so each period of throttling is followed by a measurement.
+ */
+final class CatchUpThrottle {
+    /** A measurement needs this many acknowledgements, so that one more or less does not decide it. */
+    private static final int MIN_ACKS = 8;
+
+    /** The voter is as fast as the writes if its backlog changes by at most this fraction of what it acknowledges. */
+    private static final int TOLERANCE_DIVISOR = 8;
+
+    private final long timeoutNanos;
+    private State state = State.IDLE;
+    private long startNanos;
+    private long startBacklog;
+    private long ackedBytes;
+    private int acks;
+    private long lastAckNanos;
+    private long limit;
+
+    /** The average time between acknowledgements in the last measurement. */
+    private long ackIntervalNanos;
+
+    /** Whether the bound has slowed the writes during this measurement. */
+    private boolean reachedBound;
+
+    /** @param timeoutNanos the timeout of {@link LagThrottle}, from which the periods derive */
+    CatchUpThrottle(long timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    /** Begins a period in which the allowed lag shrinks from its current value. */
+    void throttle(long lagBytes, long nowNanos) {
+        state = State.THROTTLING;
+        limit = lagBytes;
+        startNanos = nowNanos;
+        lastAckNanos = nowNanos;
+    }
+
+    void reset() {
+        state = State.IDLE;
+    }
+
+    void onAcked(long bytes, long nowNanos) {
+        ackedBytes += bytes;
+        acks++;
+        lastAckNanos = nowNanos;
+        limit -= bytes / 3;
+    }
+
+    /**
+     * Updates the state.
+     *
+     * @param backlogBytes the committed entries that have not been sent. Those in flight do not count, because a distant voter always has some
+     * @param atBound whether {@link LagThrottle} slows the writes
+     */
+    void observe(long lagBytes, long backlogBytes, boolean atBound, long nowNanos) {
+        reachedBound |= atBound;
+        if (backlogBytes <= 0) {
+            state = State.IDLE;
+        } else if (state == State.IDLE || nowNanos >= deadlineNanos()) {
+            measure(backlogBytes, nowNanos);
+        } else if (state == State.MEASURING && acks >= MIN_ACKS && nowNanos - startNanos >= 2 * timeoutNanos / 5) {
+            ackIntervalNanos = (nowNanos - startNanos) / acks;
+            boolean behind = backlogBytes > ackedBytes / 4;
+            if (behind && !reachedBound && Math.abs(backlogBytes - startBacklog) <= ackedBytes / TOLERANCE_DIVISOR) {
+                throttle(lagBytes, nowNanos);
+            } else {
+                measure(backlogBytes, nowNanos);
+            }
+        }
+    }
+
+    private void measure(long backlogBytes, long nowNanos) {
+        state = State.MEASURING;
+        startNanos = nowNanos;
+        startBacklog = backlogBytes;
+        ackedBytes = 0;
+        acks = 0;
+        reachedBound = false;
+    }
+
+    /** Returns when the throttling ends. It ends early if the voter stops acknowledging. */
+    long deadlineNanos() {
+        return isThrottling()
+                ? Math.min(
+                        startNanos + 2 * timeoutNanos, lastAckNanos + Math.max(timeoutNanos / 5, 3 * ackIntervalNanos))
+                : Long.MAX_VALUE;
+    }
+
+    long proposalBudget(long lagBytes) {
+        return isThrottling() ? Math.max(0, limit - lagBytes) : Long.MAX_VALUE;
+    }
+
+    private boolean isThrottling() {
+        return state == State.THROTTLING;
+    }
+
+    private enum State {
+        IDLE,
+        MEASURING,
+        THROTTLING
+    }
+}
