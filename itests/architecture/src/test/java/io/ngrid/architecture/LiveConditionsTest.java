@@ -215,6 +215,7 @@ class LiveConditionsTest {
     void learnerBeyondTheRetainedLog() throws IOException {
         WatchedNode leader = start(config(1, 1).replicationLagMax(MIB).electionTimeout(Timeouts.SHORT_ELECTION));
         DistributedQueue<byte[]> queue = leader.node.queue("q", Codecs.bytes());
+        queue.add(new byte[1]);
         WatchedNode learner = start(config(2, 1));
         eventually().until(() -> leader.view.status().peers().stream().anyMatch(peer -> peer.matchIndex() > 0));
 

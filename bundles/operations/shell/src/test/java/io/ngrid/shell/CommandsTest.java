@@ -124,6 +124,7 @@ class CommandsTest {
                             name,
                             switch (name) {
                                 case "allFindings" -> List.of();
+                                case "olderNodes" -> "";
                                 case "damagedElements" -> new DamagedElements(0, List.of());
                                 default -> null;
                             });
@@ -221,6 +222,15 @@ class CommandsTest {
         assertThat(run(new ConnectionListCommand())).endsWith(ConnectionTables.NO_GATEWAY);
         assertThat(run(new GatewayInfoCommand())).endsWith(ConnectionTables.NO_GATEWAY);
         assertThat(run(new ConnectionListCommand(), "noFormat", true)).isEmpty();
+    }
+
+    @Test
+    void statusNamesTheNodesThatKeepTheLevelFromRising() {
+        results.put("refusedFiles", List.of());
+        results.put("nodes", List.of());
+        assertThat(run(new StatusCommand())).doesNotContain("Level waits");
+        results.put("olderNodes", "the learner branch supports level 13: upgrade it");
+        assertThat(run(new StatusCommand())).containsPattern("Level waits .*the learner branch");
     }
 
     @Test

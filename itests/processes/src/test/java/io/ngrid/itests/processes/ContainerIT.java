@@ -167,6 +167,8 @@ class ContainerIT {
         leader.awaitShell("ngrid:check", "OK   state", "3 of 3 voters heard");
         leader.resolve(pods);
         leader.awaitShell("ngrid:check --ready", "OK   catchup");
+        leader.awaitShell("ngrid:check --may-stop", "OK   stop");
+        assertThat(leader.script("ngrid-check", "--may-stop").exits(0)).contains("OK   stop");
         assertThat(leader.shell("ngrid:queue-browse orders")).contains("kept", "encrypted", "missed");
         assertThat(leader.shell("bundle:list")).contains("Shell of the new image");
         assertThat(leader.shell("config:list '(service.pid=io.ngrid.*)'"))

@@ -290,8 +290,8 @@ final class GroupSupervisor implements GroupHost {
     }
 
     /** The log must not reach a node that does not support its level. The repeated handshake refuses that node [U1]. */
-    void disconnectOlderPeers() {
-        node.upgrades.peersBelow(node.identity.get().level()).forEach(node::disconnect);
+    void disconnectOlderPeers(int level) {
+        node.upgrades.peersBelow(level).forEach(node::disconnect);
     }
 
     // ---- failures
@@ -470,6 +470,7 @@ final class GroupSupervisor implements GroupHost {
     @Override
     public void configuring(Configuration configuration) {
         storage().raise(configuration.level());
+        disconnectOlderPeers(configuration.level()); // the entry is sent before it is reported as configured
     }
 
     @Override
@@ -478,7 +479,7 @@ final class GroupSupervisor implements GroupHost {
         if (node.storage() != null) {
             storage().raise(configuration.level()); // the level may have come with a snapshot
         }
-        disconnectOlderPeers();
+        disconnectOlderPeers(configuration.level());
     }
 
     /** Installs a snapshot and reopens the group, as if the node had started with the snapshot in its directory. */

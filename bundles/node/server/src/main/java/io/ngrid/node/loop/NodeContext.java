@@ -185,15 +185,17 @@ final class NodeContext implements ProxyLink.Host {
 
     @Override
     public boolean send(NodeId to, Message message) {
-        boolean sent = transport != null && transport.send(to, message);
+        boolean sent = transport != null && !connections.isClosing(to) && transport.send(to, message);
         if (sent && message instanceof ReplicationRequest request) {
             meters.sent(to, request, this::now);
         }
         return sent;
     }
 
+    /** Closes a connection. Nothing more is sent on it. */
     void disconnect(Member peer) {
         if (transport != null) {
+            connections.closing(peer);
             transport.disconnect(peer);
         }
     }

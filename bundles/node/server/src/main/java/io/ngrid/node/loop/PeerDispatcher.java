@@ -115,6 +115,7 @@ final class PeerDispatcher implements TransportListener {
         node.connections.connected(peer.member());
         node.peers.connected(peer.member());
         node.upgrades.connected(peer, node.now());
+        supervisor.disconnectOlderPeers(node.identity.get().level()); // the level may have risen during the handshake
         node.membership.onConnectionChange(peer.member(), node.now());
         supervisor.lifecycle.connected();
         supervisor.restore.connected(peer);
@@ -122,7 +123,6 @@ final class PeerDispatcher implements TransportListener {
         if (node.group() != null) {
             node.group().connected(peer.member(), node.now());
         }
-        supervisor.disconnectOlderPeers(); // the level may have risen during the handshake
     }
 
     private void onDisconnected(Member peer) {
