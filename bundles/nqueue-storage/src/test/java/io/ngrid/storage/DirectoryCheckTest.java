@@ -13,11 +13,13 @@ import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.storage.file.Records;
+import io.ngrid.storage.file.SegmentHeader;
 import io.ngrid.storage.node.DirectoryCheck;
 import io.ngrid.storage.node.NodeStorage;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -111,7 +113,7 @@ class DirectoryCheckTest {
                 .filter(file -> file.endsWith(".log"))
                 .sorted()
                 .toList();
-        disk.flipBit(log.get(0), 20, 1);
+        disk.overwrite(log.get(0), 0, new byte[64]);
 
         assertThat(files(verify(disk), Verdict.UNREAD)).isNotEmpty().isEqualTo(log.subList(1, log.size()));
     }
@@ -142,6 +144,13 @@ class DirectoryCheckTest {
                     assertThat(files(report, Verdict.TORN))
                             .as("%s byte %s", path, at)
                             .hasSize(inUsedPart ? 1 : 0);
+                } else if (inLog && isCovered(path, disk.content(path), at)) {
+                    String damage =
+                            path + " is corrupt at offset " + FileLayout.start(path, disk.content(path), at) + ": ";
+                    assertThat(report.files())
+                            .as("%s byte %s", path, at)
+                            .anyMatch(found -> found.note().contains(damage));
+                    assertThat(report.corrupt()).isZero();
                 } else {
                     long offset = FileLayout.start(path, disk.content(path), at);
                     assertThat(report.files())
@@ -153,6 +162,12 @@ class DirectoryCheckTest {
                 }
             }
         }
+    }
+
+    /** Whether a byte of the log precedes the entries after the checkpoint. A segment's header belongs to its first record. */
+    private static boolean isCovered(String path, byte[] segment, int at) {
+        int record = (int) FileLayout.start(path, segment, Math.max(at, SegmentHeader.BYTES));
+        return ByteBuffer.wrap(segment).getLong(record + 32) <= 121;
     }
 
     @Test
@@ -312,7 +327,7 @@ class DirectoryCheckTest {
         assertThat(report.files().stream().map(FileCheck::content))
                 .contains("identity", "epoch and vote", "checkpoint", "elements", "log");
         String log = report.files().get(report.files().size() - 1).file();
-        model.disk.flipBit(log, 300, 1);
+        model.disk.flipBit(log, report.files().get(report.files().size() - 1).bytes() - 8, 1);
         assertThat(files(model.group.verify(path -> {}), Verdict.CORRUPT)).containsExactly(log);
     }
 

@@ -242,6 +242,12 @@ final class GroupModel {
      * Freezes, writes and publishes a checkpoint, then compacts the log. Optionally applies more entries in between.
      */
     void checkpoint(boolean applyConcurrently) {
+        group.log().compact(publishCheckpoint(applyConcurrently), 0);
+        flush();
+    }
+
+    /** Like {@link #checkpoint}, without the compaction. Returns the checkpoint's index. */
+    long publishCheckpoint(boolean applyConcurrently) {
         FrozenBodies frozen = freeze();
         TreeMap<Long, TreeSet<Long>> frozenLive = copy(live);
         TreeMap<Long, Long> frozenLast = new TreeMap<>(last);
@@ -260,8 +266,7 @@ final class GroupModel {
         if (durable.size() < frozen.index()) {
             durableUpTo(frozen.index());
         }
-        group.log().compact(frozen.index(), 0);
-        flush();
+        return frozen.index();
     }
 
     /** Reopens the disk after a crash, replays the log and checks that nothing durable was lost. */

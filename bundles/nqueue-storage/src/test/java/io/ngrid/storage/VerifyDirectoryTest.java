@@ -145,6 +145,12 @@ class VerifyDirectoryTest {
         long offset = FileLayout.start(log.toString(), bytes, 200);
         bytes[200] ^= 4;
         Files.write(log, bytes);
+        Result covered = verify(data);
+        assertThat(covered.exit).isZero();
+        assertThat(covered.lines)
+                .anyMatch(line -> line.contains("harmless damage") && line.contains("at offset " + offset));
+
+        Files.delete(data.resolve("group-0/CURRENT")); // without a checkpoint, the node needs the whole log
         Result result = verify(data);
         assertThat(result.exit).isEqualTo(1);
         assertThat(result.lines)

@@ -97,6 +97,19 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
     }
 
     /**
+     * Describes the difference to a history that this one does not {@linkplain #includes include}.
+     *
+     * @param other that history
+     * @return the rest of a sentence whose subject is the node
+     * @since 1.11
+     */
+    public String describeLoss(StorageHistory other) {
+        return "had reached epoch " + other.epoch()
+                + (other.acknowledged == 0 ? "" : " and acknowledged entry " + other.acknowledged)
+                + ", but the local log ends at entry " + end + " in epoch " + epoch();
+    }
+
+    /**
      * The index of the last entry on disk at the end of an epoch. An epoch can have two records, one for entering it
      * and one for voting in it, and the node that counts acknowledgements may know only the first.
      */

@@ -310,7 +310,7 @@ class DamagedFilesTest {
         await().until(() -> ((RunningNode) cluster.node(1)).parts.engine.state() != null
                 && view(1).status().log().firstIndex() > 1);
         assertThat(drain(2)).isEqualTo(elements(1, COUNT));
-        assertThat(integrity(3).unrepairable()).contains(".log");
+        awaitRepaired(3);
     }
 
     private void damageCheckpoint(int node) throws IOException {
@@ -342,8 +342,9 @@ class DamagedFilesTest {
         start(3);
         String storage = view(1).status().storageId();
         cluster.stop(2);
+        assertThat(queue(1).offerAll(elements(COUNT + 1, COUNT + 1))).isTrue();
         assertThat(queue(1).offer("proves that the log was synced")).isTrue();
-        damage(1, file(1, ".log"), 5, 0, Damage.BIT);
+        damage(1, file(1, ".log"), COUNT + 1, 0, Damage.BIT); // after the checkpoint
         assertThat(view(1).verify().corrupt()).isOne();
         await().until(() -> integrity(1).unrepairable().contains(".log"));
         assertThat(queue(1).poll()).startsWith("<order 1>");

@@ -240,7 +240,7 @@ class NodeStartTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(expected)
                 .hasMessageContaining("Do not delete " + config.dataDirectory())
-                .hasMessageContaining("move the directory aside, and then salvage it, restore a backup or start empty");
+                .hasMessageContaining("move the directory aside, and run bin/ngrid-restore with the moved directory");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Checkpoints.StateWriter;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -150,6 +151,11 @@ public final class CheckpointFile {
         CheckpointFile file = new CheckpointFile(disk, renamed, index, epoch, time, end);
         file.blocks = blocks;
         return file;
+    }
+
+    /** The last entry that the state includes. */
+    public LogPosition position() {
+        return new LogPosition(epoch, index);
     }
 
     public long blocks() {

@@ -79,12 +79,14 @@ public final class CheckpointStore implements Checkpoints {
      * Opens the checkpoint that {@code CURRENT} points to, restores its bodies and deletes all other files.
      *
      * @param current the content of {@code CURRENT}, or null if the file does not exist
+     * @param file the checkpoint that it names, or null
      * @param index receives the checkpoint index, now and on every publication
      */
     public static CheckpointStore open(
             Disk disk,
             String group,
             @Nullable CurrentFile current,
+            @Nullable CheckpointFile file,
             SegmentedLog log,
             BodyStore bodies,
             PinnedFiles pins,
@@ -92,11 +94,10 @@ public final class CheckpointStore implements Checkpoints {
             throws IOException {
         int generation = current == null ? 1 : current.generation();
         CheckpointStore store = new CheckpointStore(disk, group, generation, log, bodies, pins, index);
-        if (current == null) {
+        if (file == null) {
             CurrentFile.checkMayBeMissing(group, log.firstIndex());
             bodies.restore(Map.of());
         } else {
-            CheckpointFile file = CheckpointFile.open(disk, current.path(group));
             file.checkLog(group + "/log", log.firstIndex(), log.last().index(), log::epochAt);
             bodies.restore(file.queues());
             store.current = file;

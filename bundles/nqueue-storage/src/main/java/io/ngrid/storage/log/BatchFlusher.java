@@ -141,7 +141,7 @@ final class BatchFlusher {
             } else if (change instanceof LogChange.Truncate truncation) {
                 pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
                 if (truncation.fromIndex() <= writer.lastIndex()) {
-                    truncate(truncation.fromIndex());
+                    truncate(truncation);
                     truncated = true;
                 }
                 ticket = truncation.ticket();
@@ -198,10 +198,10 @@ final class BatchFlusher {
         return bytes;
     }
 
-    private void truncate(long fromIndex) throws IOException {
+    private void truncate(LogChange.Truncate truncation) throws IOException {
         synchronized (truncationLock) {
             truncations++;
-            writer.truncate(fromIndex);
+            writer.truncate(truncation.fromIndex(), truncation.previousEpoch());
             endPosition = writer.position();
         }
     }

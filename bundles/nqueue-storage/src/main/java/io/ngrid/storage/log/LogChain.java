@@ -2,6 +2,7 @@ package io.ngrid.storage.log;
 
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
@@ -9,17 +10,21 @@ import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
 import io.ngrid.storage.file.Segments;
+import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Scans the log's chain of records up to the first invalid one, without modifying any file. If a later valid record
  * proves that this position had been synced, the log is corrupt. Otherwise the log ends there, and the rest is a torn
- * tail of writes that were never acknowledged [D2].
+ * tail of writes that were never acknowledged [D2]. If only the part that a checkpoint replaces is damaged, the chain
+ * begins at the checkpoint, and the same rules apply from there.
  */
 public final class LogChain {
     static final int WINDOW = 1 << 20;
@@ -27,9 +32,16 @@ public final class LogChain {
     private final Consumer<String> onFile;
     private final List<Boolean> validHeaders = new ArrayList<>();
     private final List<Long> records = new ArrayList<>();
+    private final NavigableMap<Long, String> paths = new TreeMap<>();
     private long limit = Long.MAX_VALUE;
 
-    /** All segment files in the directory. */
+    /** The first record of the chain, unless it is that of the oldest file. */
+    private @Nullable ReplayStart replayStart;
+
+    /** Describes the damage before the beginning of the chain. Empty if there is none. */
+    public String skippedDamage = "";
+
+    /** All segment files in the directory, except the {@link #skippedFiles}. */
     public final List<LogSegment> files = new ArrayList<>();
 
     /** The segments that contain records. The log ends in the last one. */
@@ -71,13 +83,19 @@ public final class LogChain {
 
     /** Opens all segments. The caller must {@link #close} them. */
     public void open(Disk disk, String directory) throws IOException {
-        NavigableMap<Long, String> paths = new SegmentNames(disk, directory).paths();
+        paths.putAll(new SegmentNames(disk, directory).paths());
         if (paths.isEmpty()) {
             throw new CorruptionException(directory, 0, "the log has no segment");
         }
-        long expected = paths.firstKey();
-        for (Map.Entry<Long, String> path : paths.entrySet()) {
+        openFrom(disk, paths.firstKey());
+    }
+
+    private void openFrom(Disk disk, long first) throws IOException {
+        long expected = first;
+        for (Map.Entry<Long, String> path : paths.tailMap(first).entrySet()) {
             if (path.getKey() != expected) {
+                String directory =
+                        path.getValue().substring(0, Math.max(0, path.getValue().lastIndexOf('/')));
                 String missing = Segments.path(directory, Segments.name(expected, LogFiles.SUFFIX));
                 throw new CorruptionException(missing, 0, "the file is missing although later segments exist");
             }
@@ -88,9 +106,8 @@ public final class LogChain {
 
     /** Reopens the segments of a live log, to read them concurrently with its writer. */
     public void open(Disk disk, List<LogSegment> inUse) throws IOException {
-        for (LogSegment segment : inUse) {
-            openFile(disk, segment.path, segment.header.number());
-        }
+        inUse.forEach(segment -> paths.put(segment.header.number(), segment.path));
+        openFrom(disk, paths.firstKey());
     }
 
     private void openFile(Disk disk, String path, long number) throws IOException {
@@ -104,12 +121,13 @@ public final class LogChain {
     }
 
     private void addFile(String path, DiskFile file, long number) throws IOException {
-        SegmentHeader header = SegmentHeader.read(file);
+        SegmentHeader header = files.isEmpty() && replayStart != null ? replayStart.header() : SegmentHeader.read(file);
         if (files.isEmpty()) {
             if (header == null || header.number() != number) {
-                throw new CorruptionException(path, 0, "invalid segment header");
+                add(path, file, new SegmentHeader(0, 0, number, 0, file.size()), false);
+            } else {
+                add(path, file, header, true);
             }
-            add(path, file, header, true);
             return;
         }
         LogSegment before = files.get(files.size() - 1);
@@ -165,9 +183,80 @@ public final class LogChain {
         checkTail();
     }
 
-    /** Scans a live log up to a position that is known to be completely written. */
-    void verifyUpTo(long position) throws IOException {
+    /**
+     * Opens all segments and finds the end of the log, despite any damage up to a checkpoint. The caller must {@link #close} them.
+     *
+     * @param checkpoint the last entry of a verified checkpoint, or null
+     */
+    public void findEnd(Disk disk, String directory, @Nullable LogPosition checkpoint) throws IOException {
+        try {
+            open(disk, directory);
+            findEnd();
+            if (checkpoint == null || lastIndex >= checkpoint.index()) {
+                return;
+            }
+            // The log was synced up to the checkpoint, so this is no torn tail, even if no record proves that.
+            String end = segments.get(segments.size() - 1).path;
+            if (!restartAt(disk, checkpoint, new CorruptionException(end, offset, "invalid record"))) {
+                return;
+            }
+        } catch (CorruptionException | IOException e) {
+            if (checkpoint == null || !restartAt(disk, checkpoint, e)) {
+                throw e;
+            }
+        }
+        findEnd();
+    }
+
+    /** Scans a live log up to a position that is known to be completely written, despite any damage up to a checkpoint. */
+    void verifyUpTo(long position, Disk disk, @Nullable LogPosition checkpoint) throws IOException {
         limit = position;
+        try {
+            verifyUpTo(position);
+        } catch (CorruptionException | IOException e) {
+            if (checkpoint == null || !restartAt(disk, checkpoint, e)) {
+                throw e;
+            }
+            verifyUpTo(position);
+        }
+    }
+
+    /** Prepares another scan that begins at a checkpoint. Returns false, and changes nothing, if that cannot avoid the failure. */
+    private boolean restartAt(Disk disk, LogPosition checkpoint, Exception failure) throws IOException {
+        if (replayStart != null || lastIndex > checkpoint.index() || !StorageFailures.isDamage(failure)) {
+            return false;
+        }
+        ReplayStart start = ReplayStart.find(disk, paths, checkpoint, limit);
+        if (start == null) {
+            return false;
+        }
+        close();
+        List.of(files, validHeaders, segments, records).forEach(List::clear);
+        replayStart = start;
+        skippedDamage = failure instanceof CorruptionException
+                ? String.valueOf(failure.getMessage())
+                : "the log cannot be read: " + failure.getMessage();
+        previousCrc = start.previousCrc();
+        lastIndex = start.previousIndex();
+        lastEpoch = checkpoint.epoch();
+        runs = new EpochRuns(lastIndex, lastEpoch);
+        flushed = 0;
+        sealed = false;
+        isClean = true;
+        trailingSegmentsClean = true;
+        openFrom(disk, start.header().number());
+        files.get(0).firstIndex = checkpoint.index() + 1;
+        return true;
+    }
+
+    /** Returns the files before the beginning of the chain, oldest first. The checkpoint replaces all their entries. */
+    public List<String> skippedFiles() {
+        return replayStart == null
+                ? List.of()
+                : List.copyOf(paths.headMap(replayStart.header().number()).values());
+    }
+
+    private void verifyUpTo(long position) throws IOException {
         scan();
         LogSegment end = segments.get(segments.size() - 1);
         if ((rolled ? end.end() : end.header.base() + offset) < position) {
@@ -188,7 +277,8 @@ public final class LogChain {
             onFile.accept(segment.path);
             RecordReader reader = segment.reader(WINDOW);
             long before = lastIndex;
-            long at = LogSegment.FIRST_RECORD;
+            long first = i == 0 && replayStart != null ? replayStart.offset() : LogSegment.FIRST_RECORD;
+            long at = first;
             boolean endsWithRoll = false;
             while (!endsWithRoll
                     && segment.header.base() + at < limit
@@ -201,7 +291,7 @@ public final class LogChain {
                 endsWithRoll = reader.kind() == Records.ROLL;
                 at += reader.size();
             }
-            if (at == LogSegment.FIRST_RECORD) {
+            if (at == first) {
                 if (i == 0) {
                     throw new CorruptionException(segment.path, at, "invalid first record");
                 }

@@ -7,7 +7,7 @@ import java.util.List;
 sealed interface LogChange {
     record Append(long ticket, List<Slot> slots) implements LogChange {}
 
-    record Truncate(long ticket, long fromIndex) implements LogChange {}
+    record Truncate(long ticket, long fromIndex, long previousEpoch) implements LogChange {}
 
     record Compact(long firstIndex) implements LogChange {}
 }

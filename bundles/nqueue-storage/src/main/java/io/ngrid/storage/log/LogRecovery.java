@@ -1,5 +1,6 @@
 package io.ngrid.storage.log;
 
+import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.storage.file.Leftovers;
 import io.ngrid.storage.file.Segments;
@@ -29,17 +30,20 @@ public final class LogRecovery {
         this.directory = directory;
     }
 
-    static LogRecovery run(Disk disk, String directory) throws IOException {
+    static LogRecovery run(Disk disk, String directory, @Nullable LogPosition checkpoint) throws IOException {
         LogRecovery recovery = new LogRecovery(disk, directory);
         boolean done = false;
         try {
             recovery.prepare();
             SegmentNames names = new SegmentNames(disk, directory);
             names.repair((from, to) -> LOG.info("event=segment_renamed from={} to={}", from, to));
-            recovery.chain.open(disk, directory);
-            recovery.chain.findEnd();
+            recovery.chain.findEnd(disk, directory, checkpoint);
             names.deleteObsolete();
             recovery.repairTail();
+            // Last, because the first record of the chain must be durable. The next start skips any file that remains.
+            for (String path : recovery.chain.skippedFiles()) {
+                recovery.temporaries.delete(path);
+            }
             done = true;
             return recovery;
         } finally {

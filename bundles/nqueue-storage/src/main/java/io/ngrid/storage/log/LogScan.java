@@ -50,7 +50,7 @@ final class LogScan {
     }
 
     /** Moves the reader past damage that precedes an entry, and returns its offset. A payload cannot pass for a record; see {@link LogRemains}. */
-    private static long skipDamage(LogSegment segment, RecordReader reader, long from, long entry) throws IOException {
+    static long skipDamage(LogSegment segment, RecordReader reader, long from, long entry) throws IOException {
         long at = from;
         while (at < segment.header.size() && !reader.read(at)) {
             at += Long.BYTES;

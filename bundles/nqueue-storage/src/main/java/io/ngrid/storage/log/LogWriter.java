@@ -139,7 +139,7 @@ final class LogWriter {
      * Truncates the tail [R3]. Deletes later segments, newest first, and then truncates the one that holds the entry,
      * so every intermediate state is a prefix of the old log.
      */
-    void truncate(long fromIndex) throws IOException {
+    void truncate(long fromIndex, long previousEpoch) throws IOException {
         files.dropSpare();
         LogSegment segment = segmentOf(segments, fromIndex);
         while (current != segment) {
@@ -149,15 +149,14 @@ final class LogWriter {
             segments = List.copyOf(remaining);
             current = segments.get(segments.size() - 1);
         }
-        long epoch = 0;
         RecordReader reader = segment.reader(WINDOW);
-        long at = segment.offsets.floor(fromIndex - 1, LogSegment.FIRST_RECORD);
-        while (reader.read(at) && (reader.index() != fromIndex || reader.kind() >= Records.START)) {
-            epoch = reader.epoch();
+        long at = segment.offsets.floor(fromIndex, LogSegment.FIRST_RECORD);
+        while (true) {
+            at = reader.read(at) ? at : LogScan.skipDamage(segment, reader, at, fromIndex);
+            if (reader.index() == fromIndex && reader.kind() < Records.START) {
+                break;
+            }
             at += reader.size();
-        }
-        if (!reader.read(at)) {
-            throw new IOException(segment + " has no valid record at offset " + at + " before entry " + fromIndex);
         }
         int previousCrc = reader.previousCrc();
         LogFiles.truncate(segment, at);
@@ -165,7 +164,7 @@ final class LogWriter {
         segment.payloads.truncate(fromIndex);
         records.moveTo(segment.file, segment.header.base(), at, previousCrc);
         lastIndex = fromIndex - 1;
-        lastEpoch = epoch;
+        lastEpoch = previousEpoch;
         flushed = Math.min(flushed, records.position());
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.storage.log;
 
 import io.ngrid.api.Durability;
+import io.ngrid.api.Printable;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.ChangeLog;
@@ -12,18 +13,22 @@ import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.TailCache.Slot;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The durable change log. Entries staged by the event loop enter the tail cache immediately and stay there at least
  * until they are written. Evicted entries are read from their segments.
  */
 public final class SegmentedLog implements ChangeLog {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
     private static final int MAX_READ_ATTEMPTS = 10;
     private static final int READ_WINDOW = 256 << 10;
 
@@ -42,7 +47,7 @@ public final class SegmentedLog implements ChangeLog {
     private List<LogChange> staged = new ArrayList<>();
     private long stagedBytes;
 
-    private volatile Consumer<Exception> onDamage = damage -> {};
+    private volatile String loggedDamage = "";
     private volatile long flushedIndex;
     private volatile @Nullable Throwable failure;
 
@@ -75,6 +80,7 @@ public final class SegmentedLog implements ChangeLog {
     /**
      * Opens and recovers a log.
      *
+     * @param verified the last entry of a verified checkpoint, up to which the log may be damaged; or null
      * @param checkpoint supplies the index of the published checkpoint, which limits compaction
      * @param releaseReserve frees reserved space when the disk is full; returns false if there is none
      */
@@ -85,17 +91,20 @@ public final class SegmentedLog implements ChangeLog {
             long segmentBytes,
             long cacheBytes,
             int largeBodyBytes,
+            @Nullable LogPosition verified,
             LongSupplier checkpoint,
             BooleanSupplier releaseReserve)
             throws IOException {
-        LogRecovery recovery = LogRecovery.run(disk, directory);
+        LogRecovery recovery = LogRecovery.run(disk, directory, verified);
         LogChain found = recovery.chain;
         long seed = found.segments.get(0).header.seed();
         LogFiles files =
                 new LogFiles(disk, directory, seed, segmentBytes, found.segments, recovery.spare, recovery.temporaries);
         try {
             LogWriter writer = openWriter(files, durability, found, new WriteLoad(largeBodyBytes), releaseReserve);
-            return new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, releaseReserve);
+            SegmentedLog log = new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, releaseReserve);
+            log.warnOf(found.skippedDamage);
+            return log;
         } catch (IOException | RuntimeException e) {
             files.close();
             throw e;
@@ -155,8 +164,15 @@ public final class SegmentedLog implements ChangeLog {
         }
     }
 
-    public void reportDamageTo(Consumer<Exception> listener) {
-        onDamage = listener;
+    /** Such damage stays until the log is compacted, and each verification finds it again. */
+    private void warnOf(String skippedDamage) {
+        if (!skippedDamage.isEmpty() && !skippedDamage.equals(loggedDamage)) {
+            loggedDamage = skippedDamage;
+            LOG.warn(
+                    "event=log_damage_skipped directory={} reason=\"{}\": the checkpoint replaces these entries; check the disk",
+                    disk.root(),
+                    Printable.message(skippedDamage));
+        }
     }
 
     @Override
@@ -169,7 +185,7 @@ public final class SegmentedLog implements ChangeLog {
                     || !StorageFailures.isDamage(e.getCause() instanceof IOException cause ? cause : e)) {
                 throw e;
             }
-            onDamage.accept(e);
+            warnOf(String.valueOf(e.getMessage()));
             discardBefore(covered + 1);
             return List.of();
         }
@@ -202,7 +218,7 @@ public final class SegmentedLog implements ChangeLog {
         flushedIndex = Math.min(flushedIndex, fromIndex - 1);
         runs.truncate(fromIndex);
         last = fromIndex == 1 ? LogPosition.ZERO : new LogPosition(runs.at(fromIndex - 1), fromIndex - 1);
-        staged.add(new LogChange.Truncate(ticket, fromIndex));
+        staged.add(new LogChange.Truncate(ticket, fromIndex, last.epoch()));
     }
 
     @Override
@@ -370,13 +386,14 @@ public final class SegmentedLog implements ChangeLog {
      * Verifies the written part of the log. May run on any thread that is never interrupted.
      *
      * @param onFile called before each segment is read
-     * @throws CorruptionException if the log is corrupt
+     * @throws CorruptionException if the log is corrupt after the published checkpoint
      */
     public LogChain read(Consumer<String> onFile) throws IOException {
         for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
             LogChain chain = new LogChain(onFile);
             long truncationsBefore = -1;
             long end;
+            LogPosition checkpoint = checkpointPosition();
             try {
                 synchronized (flusher.truncationLock()) {
                     flusher.setReading(true);
@@ -384,9 +401,10 @@ public final class SegmentedLog implements ChangeLog {
                     end = flusher.endPosition();
                     chain.open(disk, writer.segments());
                 }
-                chain.verifyUpTo(end);
+                chain.verifyUpTo(end, disk, checkpoint);
+                warnOf(chain.skippedDamage);
                 return chain;
-            } catch (CorruptionException e) {
+            } catch (CorruptionException | NoSuchFileException e) {
                 synchronized (flusher.truncationLock()) {
                     if (flusher.truncations() == truncationsBefore) {
                         throw e;
@@ -401,6 +419,11 @@ public final class SegmentedLog implements ChangeLog {
         }
         throw new StorageException(
                 "the log in " + disk.root() + " was truncated during every attempt to read it: try again", null);
+    }
+
+    private synchronized @Nullable LogPosition checkpointPosition() {
+        long index = checkpointIndex.getAsLong();
+        return index == 0 ? null : new LogPosition(epochAt(index), index);
     }
 
     /**

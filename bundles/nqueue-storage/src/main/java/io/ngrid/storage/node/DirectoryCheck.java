@@ -102,13 +102,13 @@ public final class DirectoryCheck {
             checkVote(() -> VoteFile.validSlots(disk, GROUP));
             checkHistories();
             checkClock();
-            checkGroup();
+            checkGroup(identity);
         }
         checkLeftovers("");
         return this;
     }
 
-    private void checkGroup() throws IOException {
+    private void checkGroup(@Nullable Identity identity) throws IOException {
         CurrentFile[] current = new CurrentFile[1];
         boolean[] known = new boolean[1];
         check(Segments.path(GROUP, CurrentFile.FILE), "names the checkpoint", () -> {
@@ -120,13 +120,16 @@ public final class DirectoryCheck {
             checkpoint(named); // the log restarts after this checkpoint, so the existing one is irrelevant
             return;
         }
-        LogChain log = log();
         CheckpointFile checkpoint = named == null ? null : checkpoint(named);
+        LogChain log = log(checkpoint);
         check(NodeGroup.LOG, "log", () -> {
             if (log != null && checkpoint != null) {
                 checkpoint.checkLog(NodeGroup.LOG, log.firstIndex(), log.lastIndex, log.runs::at);
             } else if (log != null && known[0] && named == null) {
                 CurrentFile.checkMayBeMissing(GROUP, log.firstIndex());
+            }
+            if (log != null && identity != null) {
+                HistoriesFile.checkLogEnd(disk, GROUP, identity, log.lastIndex);
             }
         });
     }
@@ -301,11 +304,10 @@ public final class DirectoryCheck {
     }
 
     /** Verifies the log of a closed directory. Returns null if it is corrupt. */
-    private @Nullable LogChain log() throws IOException {
+    private @Nullable LogChain log(@Nullable CheckpointFile checkpoint) throws IOException {
         LogChain chain = new LogChain(onFile);
         try {
-            chain.open(disk, NodeGroup.LOG);
-            chain.findEnd();
+            chain.findEnd(disk, NodeGroup.LOG, checkpoint == null ? null : checkpoint.position());
             reportLog(chain);
             return chain;
         } catch (CorruptionException e) {
@@ -318,19 +320,31 @@ public final class DirectoryCheck {
         return null;
     }
 
+    private void reportSkippedFiles(LogChain chain) {
+        for (String path : chain.skippedFiles()) {
+            add(path, "log", 0, 0, Verdict.LEFT_OVER, "before the checkpoint: " + NOTE_DELETED_LATER);
+        }
+    }
+
     private void reportLog(LogChain chain) {
+        reportSkippedFiles(chain);
         for (LogSegment segment : chain.segments) {
+            List<String> notes = new ArrayList<>();
+            if (segment == chain.segments.get(0) && !chain.skippedDamage.isEmpty()) {
+                notes.add("harmless damage before the checkpoint, so check the disk: " + chain.skippedDamage);
+            }
             boolean torn = segment == chain.segments.get(chain.segments.size() - 1) && !chain.isClean;
+            if (torn) {
+                notes.add("from offset " + chain.offset + ", to be truncated at the next start; entries up to "
+                        + chain.lastIndex + " are intact");
+            }
             add(
                     segment.path,
                     "log",
                     chain.records(segment),
                     chain.length(segment),
                     torn ? Verdict.TORN : Verdict.OK,
-                    torn
-                            ? "from offset " + chain.offset + ", to be truncated at the next start; entries up to "
-                                    + chain.lastIndex + " are intact"
-                            : "");
+                    String.join("; ", notes));
         }
         boolean preallocated = chain.isClean
                 && chain.trailingSegmentsClean
@@ -351,6 +365,7 @@ public final class DirectoryCheck {
     }
 
     private void reportCorruptLog(LogChain chain, CorruptionException e) throws IOException {
+        reportSkippedFiles(chain);
         boolean reached = false;
         for (LogSegment segment : chain.files) {
             if (segment.path.equals(e.file())) {

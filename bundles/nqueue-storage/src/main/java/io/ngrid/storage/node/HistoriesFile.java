@@ -7,6 +7,7 @@ import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.StorageHistories.Known;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.Identity;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.SmallFile;
 import io.ngrid.storage.file.StorageFailures;
@@ -36,6 +37,28 @@ final class HistoriesFile {
         } catch (IOException | CorruptionException e) {
             StorageFailures.rethrowShortage(disk, "read " + path, e);
             return List.of(); // the next write replaces the file
+        }
+    }
+
+    /**
+     * Makes the comparison of a starting node [M8] for a closed directory. Without an intact vote, there is nothing to compare.
+     *
+     * @param lastIndex the end of the log
+     * @throws CorruptionException if the directory lacks an entry that its node is known to have acknowledged
+     */
+    static void checkLogEnd(Disk disk, String group, Identity identity, long lastIndex) {
+        StorageHistory own;
+        try {
+            own = VoteFile.readHistory(disk, group).at(lastIndex, 0);
+        } catch (IOException | CorruptionException e) {
+            StorageFailures.rethrowShortage(disk, "read the vote", e);
+            return;
+        }
+        Member self = new Member(identity.node(), identity.storage());
+        for (Known known : read(disk, group)) {
+            if (known.member().equals(self) && !own.includes(known.history())) {
+                throw new CorruptionException(NodeGroup.LOG, 0, "the node " + own.describeLoss(known.history()));
+            }
         }
     }
 

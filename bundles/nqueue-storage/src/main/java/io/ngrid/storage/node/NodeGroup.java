@@ -42,7 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code group-0} directory, which holds the vote, the log and the checkpoints. */
@@ -60,6 +60,9 @@ public final class NodeGroup implements Group {
     private final CheckpointStore checkpoints;
     private final Reserve reserve;
 
+    /** Not read from its file, because damage to that file is a reason to take a backup. */
+    private final Supplier<Identity> identity;
+
     private volatile boolean closed;
 
     private NodeGroup(
@@ -68,7 +71,9 @@ public final class NodeGroup implements Group {
             SegmentedLog log,
             BodyStore bodies,
             CheckpointStore checkpoints,
-            Reserve reserve) {
+            Reserve reserve,
+            Supplier<Identity> identity) {
+        this.identity = identity;
         this.reserve = reserve;
 
         this.disk = disk;
@@ -94,6 +99,7 @@ public final class NodeGroup implements Group {
                 options.logSegmentBytes(),
                 options.tailCacheBytes(),
                 StorageOptions.NEVER,
+                null,
                 () -> 0,
                 () -> false);
         try {
@@ -104,7 +110,8 @@ public final class NodeGroup implements Group {
         }
     }
 
-    static NodeGroup open(Disk disk, StorageOptions options, long seed, IntSupplier level) throws IOException {
+    static NodeGroup open(Disk disk, StorageOptions options, long seed, Supplier<Identity> identity)
+            throws IOException {
         if (!disk.exists(DIRECTORY)) {
             throw new CorruptionException(
                     DIRECTORY, 0, "the directory is missing although the node belongs to a cluster");
@@ -122,6 +129,7 @@ public final class NodeGroup implements Group {
                 new BodyStore(disk, CurrentFile.bodies(DIRECTORY, generation), seed, options.queueSegmentBytes(), pins);
         boolean done = false;
         try {
+            CheckpointFile checkpoint = current == null ? null : CheckpointFile.open(disk, current.path(DIRECTORY));
             AtomicLong index = new AtomicLong();
             Reserve reserve = new Reserve(disk, DIRECTORY);
             log = SegmentedLog.open(
@@ -131,13 +139,15 @@ public final class NodeGroup implements Group {
                     options.logSegmentBytes(),
                     options.tailCacheBytes(),
                     options.largeBodyBytes(),
+                    checkpoint == null ? null : checkpoint.position(),
                     index::get,
                     reserve::release);
-            log.reportDamageTo(failure -> bodies.repairs().metadata().report(LOG, failure));
-            bodies.shareWith(new LogSharing(log, options.largeBodyBytes(), level));
-            CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
+            bodies.shareWith(new LogSharing(
+                    log, options.largeBodyBytes(), () -> identity.get().level()));
+            CheckpointStore checkpoints =
+                    CheckpointStore.open(disk, DIRECTORY, current, checkpoint, log, bodies, pins, index);
             done = true;
-            return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve);
+            return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve, identity);
         } finally {
             if (!done) {
                 votes.close();
@@ -156,8 +166,7 @@ public final class NodeGroup implements Group {
         Segments.deleteTree(disk, LOG);
         disk.createDirectory(LOG);
         StorageFailures.forceDirectory(disk, DIRECTORY);
-        SegmentedLog.create(
-                disk, LOG, ~seed, options.logSegmentBytes(), new LogPosition(checkpoint.epoch, checkpoint.index));
+        SegmentedLog.create(disk, LOG, ~seed, options.logSegmentBytes(), checkpoint.position());
         new CurrentFile(current.generation(), current.index(), false).write(disk, DIRECTORY);
     }
 
@@ -339,13 +348,12 @@ public final class NodeGroup implements Group {
     @Override
     public Backup backUp(BackupRequest order) {
         try (PinnedSnapshot snapshot = (PinnedSnapshot) checkpoints.pin()) {
-            Identity identity = IdentityFile.read(disk);
-            if (snapshot == null || identity == null) {
+            if (snapshot == null) {
                 throw new IllegalStateException("there is no checkpoint yet");
             }
             long discoveries = repairs().discoveries();
             try {
-                return BackupWriter.write(snapshot, identity, order);
+                return BackupWriter.write(snapshot, identity.get(), order);
             } catch (StorageException e) {
                 if (e instanceof CorruptionException || repairs().discoveries() != discoveries) {
                     // The next attempt should not fail at the next damaged file.
@@ -353,8 +361,6 @@ public final class NodeGroup implements Group {
                 }
                 throw e;
             }
-        } catch (IOException e) {
-            throw StorageFailures.of(disk, "read " + IdentityFile.NAME, e);
         }
     }
 

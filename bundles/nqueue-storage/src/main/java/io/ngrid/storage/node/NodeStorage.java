@@ -218,10 +218,10 @@ public final class NodeStorage implements Storage {
     /** Recovery rewrites parts of files, which takes space on a copy-on-write file system. */
     private NodeGroup recover(long seed) throws IOException {
         try {
-            return NodeGroup.open(disk, options, seed, () -> identity.level());
+            return NodeGroup.open(disk, options, seed, this::identity);
         } catch (ShortageException e) {
             freeReserve(disk, null, e);
-            return NodeGroup.open(disk, options, seed, () -> identity.level());
+            return NodeGroup.open(disk, options, seed, this::identity);
         }
     }
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -178,10 +179,11 @@ public final class SavedFiles implements SavedState {
         LogChain chain = new LogChain();
         try {
             try {
-                chain.open(disk, NodeGroup.LOG);
                 CorruptionException damage = follow(chain);
-                if (damage != null && readPastOldDamage(chain, entries)) {
+                if (damage != null && isCompleteWithoutHeader(chain)) {
                     layout.damage.add(new Damage(damage, Damage.Scope.PROOF));
+                    checkLogEnd(
+                            LogRemains.read(disk, NodeGroup.LOG, Objects.requireNonNull(checkpoint).index, entries));
                     return;
                 }
                 if (!chain.segments.isEmpty()
@@ -191,6 +193,7 @@ public final class SavedFiles implements SavedState {
                 if (damage != null) {
                     throw damage;
                 }
+                checkLogEnd(chain.lastIndex);
                 CorruptionException truncation = LogRemains.possibleTruncation(chain);
                 if (truncation != null) {
                     layout.damage.add(new Damage(truncation, Damage.Scope.PROOF));
@@ -205,21 +208,23 @@ public final class SavedFiles implements SavedState {
         }
     }
 
-    /** The state needs no entry up to the checkpoint. A damaged shared body also damages such an entry. */
-    private boolean readPastOldDamage(LogChain chain, Consumer<LogEntry> entries) throws IOException {
-        if (checkpoint == null
-                || chain.lastIndex >= checkpoint.index
-                || !LogRemains.isCompleteAfter(disk, NodeGroup.LOG, checkpoint.index, checkpoint.epoch)) {
-            return false;
+    private void checkLogEnd(long lastIndex) {
+        if (layout.identity != null) {
+            HistoriesFile.checkLogEnd(disk, NodeGroup.DIRECTORY, layout.identity, lastIndex);
         }
-        LogRemains.read(disk, NodeGroup.LOG, checkpoint.index, entries);
-        return true;
+    }
+
+    /** A node cannot continue a segment whose header is destroyed, but a reader can infer the header from the previous one. */
+    private boolean isCompleteWithoutHeader(LogChain chain) throws IOException {
+        return checkpoint != null
+                && chain.lastIndex < checkpoint.index
+                && LogRemains.isCompleteAfter(disk, NodeGroup.LOG, checkpoint.index, checkpoint.epoch);
     }
 
     /** Scans the log and returns the corruption found, if any. The entries before it are intact. */
-    private static @Nullable CorruptionException follow(LogChain chain) throws IOException {
+    private @Nullable CorruptionException follow(LogChain chain) throws IOException {
         try {
-            chain.findEnd();
+            chain.findEnd(disk, NodeGroup.LOG, checkpoint == null ? null : checkpoint.position());
             return null;
         } catch (CorruptionException e) {
             return e;

@@ -56,6 +56,16 @@ public final class VoteFile implements VoteStore, AutoCloseable {
         }
     }
 
+    /** Reads the history without modifying the file. */
+    static StorageHistory readHistory(Disk disk, String group) throws IOException {
+        String path = Segments.path(group, NAME);
+        ByteBuffer in = ByteBuffer.wrap(SlotFile.read(disk, path, MAGIC, SLOT_BYTES));
+        return StorageFailures.decode(path, () -> {
+            var unused = decode(in);
+            return decodeHistory(in);
+        });
+    }
+
     /** Returns the number of valid slots; one is sufficient. Must not run concurrently with a write. */
     static int validSlots(Disk disk, String group) throws IOException {
         return SlotFile.validSlots(disk, Segments.path(group, NAME), MAGIC, SLOT_BYTES);

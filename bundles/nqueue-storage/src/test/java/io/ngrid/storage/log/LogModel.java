@@ -40,7 +40,7 @@ public final class LogModel {
 
     void open(Disk disk, Durability durability) throws IOException {
         log = SegmentedLog.open(
-                disk, DIRECTORY, durability, SEGMENT, 2048, StorageOptions.NEVER, () -> checkpoint, () -> false);
+                disk, DIRECTORY, durability, SEGMENT, 2048, StorageOptions.NEVER, null, () -> checkpoint, () -> false);
         ticket = 0;
     }
 

@@ -25,7 +25,15 @@ class SegmentedLogThreadsTest {
         disk.createDirectory("log");
         SegmentedLog.create(disk, "log", 7, 64 << 10, LogPosition.ZERO);
         SegmentedLog log = SegmentedLog.open(
-                disk, "log", Durability.OS, 64 << 10, 4 << 10, StorageOptions.NEVER, () -> Long.MAX_VALUE, () -> false);
+                disk,
+                "log",
+                Durability.OS,
+                64 << 10,
+                4 << 10,
+                StorageOptions.NEVER,
+                null,
+                () -> Long.MAX_VALUE,
+                () -> false);
         Random random = new Random(1);
         List<LogEntry> expected = new ArrayList<>();
         ExecutorService writer = Executors.newSingleThreadExecutor();
@@ -67,7 +75,7 @@ class SegmentedLogThreadsTest {
             log.close();
         }
         SegmentedLog reopened = SegmentedLog.open(
-                disk, "log", Durability.OS, 64 << 10, 4 << 10, StorageOptions.NEVER, () -> 0, () -> false);
+                disk, "log", Durability.OS, 64 << 10, 4 << 10, StorageOptions.NEVER, null, () -> 0, () -> false);
         List<LogEntry> found = reopened.entries(reopened.firstIndex(), Integer.MAX_VALUE);
         LogModel.assertSame(found, expected.subList((int) reopened.firstIndex() - 1, expected.size()));
         reopened.close();

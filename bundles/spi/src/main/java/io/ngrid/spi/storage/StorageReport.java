@@ -10,16 +10,14 @@ import java.util.List;
 public record StorageReport(List<FileCheck> files) {
     /** Advice on corruption when no other node has the data. */
     public static final String WAY_OUT_OF_ONE =
-            "In a single-node cluster, move the directory aside, and then salvage it, restore a backup or start empty.";
+            "In a single-node cluster, stop the node, move the directory aside, and run bin/ngrid-restore with the moved"
+                    + " directory. That restores all its data, or names the next step.";
 
-    /** Advice on corruption when other nodes have the data. */
+    /** The end of the advice on corruption when other nodes have the data. */
     public static final String WAY_OUT_OF_SEVERAL =
-            "In a larger cluster, the other nodes continue while they have a quorum; never"
-                    + " start this node on an older copy, which lacks its later votes and acknowledgements.";
-
-    /** Advice on corruption in either case. */
-    private static final String WAYS_OUT = "Do not delete the directory: it may have the last copy of some data. "
-            + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
+            "If too few intact voters remain to elect a leader, restore the cluster from the directory with the latest entry:"
+                    + " see \"Salvage\" in the manual (operate/salvage.md). Never start this node on an older copy, which lacks"
+                    + " its later votes and acknowledgements.";
 
     /** Copies the list. */
     public StorageReport {
@@ -77,6 +75,24 @@ public record StorageReport(List<FileCheck> files) {
         return running
                 ? "Take a backup now with ngrid:backup. Do not restart the node or delete its directory, which may have"
                         + " the last copy of some data. Then follow the advice of ngrid:findings."
-                : WAYS_OUT;
+                : "Do not delete the directory: it may have the last copy of some data. " + WAY_OUT_OF_ONE + " "
+                        + wayOutOfSeveral(files.stream()
+                                .noneMatch(file -> file.verdict() == FileCheck.Verdict.CORRUPT
+                                        && file.file().equals("identity")));
+    }
+
+    /**
+     * Advice on corruption when other nodes have the data.
+     *
+     * @param starts whether the node can run with these files, which needs its identity
+     * @return the advice
+     * @since 1.11
+     */
+    public static String wayOutOfSeveral(boolean starts) {
+        return "In a larger cluster, "
+                + (starts
+                        ? "let the node run: once per start, it moves its files aside and refills from a leader. "
+                        : "move the directory aside and start the node, which then copies the data from a leader. ")
+                + WAY_OUT_OF_SEVERAL;
     }
 }

@@ -39,8 +39,10 @@ public final class ClusterBootstrap {
     public static void restore(
             StorageFactory storage, SavedGrid grid, NodeId node, Path directory, RandomGenerator random) {
         GridState old = grid.state();
+        Configuration source = old.configuration(); // it names the cluster too, so a lost identity does not matter
         // A salvage can lose different elements on each node, and an operator can give each another token floor.
-        String content = grid.identity().cluster() + " " + grid.last() + " " + old.hash() + " "
+        String content = (source == null ? grid.identity().cluster() : source.cluster()) + " " + grid.last() + " "
+                + old.hash() + " "
                 + old.locks().lastToken() + " "
                 + old.queues().values().map(QueueState::totalSize).mkString(" ");
         int level = Math.max(old.level(), FeatureLevel.CONTINUED_SEQUENCES); // [M11]

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 public final class Salvage {
     private static final String REMEDY =
             ". Nothing was restored: write the intact data to a file with bin/ngrid-export,"
-                    + " and load that with ngrid:import";
+                    + " and load that with ngrid:import. A backup may have what the export reports as lost";
 
     private Salvage() {}
 

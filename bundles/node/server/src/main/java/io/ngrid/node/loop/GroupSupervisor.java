@@ -575,7 +575,9 @@ final class GroupSupervisor implements GroupHost {
     @Override
     public void rollbackDetected(String reason) {
         refillPolicy.request();
-        degrade(reason, null);
+        ReplicatedGroup group = node.group();
+        boolean isOnlyVoter = group != null && group.configuration().allVoters().equals(List.of(node.self()));
+        degrade(NodeLifecycle.damage(reason, config, !isOnlyVoter, true), null);
     }
 
     @Override

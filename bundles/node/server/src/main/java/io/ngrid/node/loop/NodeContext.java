@@ -109,7 +109,8 @@ final class NodeContext implements ProxyLink.Host {
             throw new ConfigurationException(
                     "data.directory = " + config.dataDirectory() + " cannot be used: " + e.getMessage(), e);
         } catch (CorruptionException e) { // without its identity file, the node cannot even run degraded
-            throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
+            throw new ConfigurationException(
+                    NodeLifecycle.damage(e.getMessage(), config, ConfiguredPeers.hasRemote(config), false), e);
         }
         identity.opened(storage.identity());
         link = new ProxyLink(

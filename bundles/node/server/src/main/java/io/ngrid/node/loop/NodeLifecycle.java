@@ -125,14 +125,20 @@ final class NodeLifecycle {
         return leader.equals(self) ? NodeState.LEADER : NodeState.FOLLOWER;
     }
 
+    /**
+     * Adds the remedy to a description of damage.
+     *
+     * @param starts whether the node can run despite the damage
+     */
+    static String damage(@Nullable String description, NGridConfig config, boolean hasPeers, boolean starts) {
+        return description + ". Do not delete " + config.dataDirectory() + ". "
+                + (hasPeers ? StorageReport.wayOutOfSeveral(starts) : StorageReport.WAY_OUT_OF_ONE);
+    }
+
     /** Describes a failure and its remedy. */
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
-            return failure.getMessage() + ". Do not delete " + config.dataDirectory() + ". "
-                    + (ConfiguredPeers.hasRemote(config)
-                            ? "Once per start, the node moves its files aside and refills from a leader. "
-                                    + StorageReport.WAY_OUT_OF_SEVERAL
-                            : StorageReport.WAY_OUT_OF_ONE);
+            return damage(failure.getMessage(), config, ConfiguredPeers.hasRemote(config), true);
         }
         if (MissingFileException.caused(failure)) {
             return failure.getMessage()

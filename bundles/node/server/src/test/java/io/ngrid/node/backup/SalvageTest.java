@@ -342,6 +342,11 @@ class SalvageTest {
         Path log = find(data, "log", "<order 42>");
         Files.write(log, Arrays.copyOf(Files.readAllBytes(log), text(log).indexOf("<order 42>")));
         assertThat(export(data)).isFalse();
+        assertThat(notes).anyMatch(note -> note.contains("acknowledged entry"));
+        assertThat(text(home.resolve("export"))).contains(texts(2, 41));
+
+        Files.delete(data.resolve("group-0/histories")); // as if the node had crashed before it saved them
+        assertThat(export(data)).isFalse();
         assertThat(notes).anyMatch(note -> note.contains("the log ends early"));
         assertThat(text(home.resolve("export"))).contains(texts(2, 41));
     }

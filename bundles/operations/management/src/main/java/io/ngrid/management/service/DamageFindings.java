@@ -105,15 +105,16 @@ final class DamageFindings {
                         + listed
                         + (sequences.size() > MAX_SEQUENCES ? ", ..." : "") + "); " + elements.remark() + ".",
                 (unasked.isEmpty()
-                                ? "If a file is missing, put it back"
-                                : "Start or reconnect " + String.join(", ", unasked) + ", or put a missing file back")
+                                ? "If a file was moved away, move it back"
+                                : "Start or reconnect " + String.join(", ", unasked)
+                                        + ", or return a file that was moved away")
                         + ": an element returns automatically once a copy is found. "
                         + (setAside ? "Until then, a strict queue and the element's ordering key wait. " : "")
                         + (keepers.isEmpty()
                                 ? ""
                                 : "The kept files of " + String.join(", ", keepers)
                                         + " may have a copy, so export them first. ")
-                        + "If a backup has the element, put its file in place of the damaged one, or export the element:"
+                        + "If a backup has the element, export it from there and import it:"
                         + " see \"Damaged data\" in the manual (operate/damage.md). "
                         + "To accept the loss, run " + command);
     }
@@ -139,7 +140,8 @@ final class DamageFindings {
                 node + " has damage that it cannot repair, and keeps serving because the cluster needs it: " + damage
                         + ".",
                 "Take a backup now with ngrid:backup, and do not restart the node. It refills automatically as soon as the other voters can do without it."
-                        + " A single node must be restored from that backup before its next start.");
+                        + " On a single node, run ngrid:log-verify after the backup. If the damage remains, stop the applications, take a last backup,"
+                        + " and restore the node from it.");
     }
 
     private static Finding kept(String node, KeptFiles files) {

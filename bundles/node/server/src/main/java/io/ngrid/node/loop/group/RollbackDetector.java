@@ -182,12 +182,8 @@ final class RollbackDetector {
         }
         rolledBack = true;
         known.put(self, reported); // persisted, so that it survives a restart
-        host.rollbackDetected("the data directory is an older copy: " + from
-                + " knows that this node had reached epoch "
-                + reported.epoch()
-                + (reported.acknowledged() == 0 ? "" : " and acknowledged entry " + reported.acknowledged())
-                + ", but the local log ends at entry " + currentHistory().end() + " in epoch " + own.epoch()
-                + ". The node has stopped responding, and refills from its peers once they have a leader");
+        host.rollbackDetected("the data directory is an older copy, or has lost the end of its log: " + from
+                + " knows that this node " + currentHistory().describeLoss(reported));
     }
 
     /** Checks the history that a peer announces for its own storage. */
