@@ -130,6 +130,25 @@ class SegmentRepairTest {
     }
 
     @Test
+    void sharedBodyThatIsStillInTheLogIsRepairedAfterAStart() {
+        GroupModel model =
+                new GroupModel(new MemoryDisk(1), new Random(1), GroupModel.withSharedBodies(Durability.FSYNC));
+        for (int i = 0; i < 10; i++) {
+            model.offer(25);
+        }
+        var unused = model.publishCheckpoint(false);
+        assertThat(flip(model, DAMAGED)).endsWith(".body");
+        assertThat(model.group.verify(file -> {}).files())
+                .anyMatch(file -> file.note().contains("harmless damage"));
+        assertThat(model.group.metadataDamage()).isNull();
+
+        model.reopen(model.disk.crash(Loss.ALL));
+        repair(model, true);
+
+        assertIntact(model);
+    }
+
+    @Test
     void damageThatPeersWereNotAskedAboutLeavesNoGap() {
         GroupModel model = filled(false);
         String file = flip(model, DAMAGED);

@@ -34,8 +34,6 @@ import org.osgi.framework.ServiceReference;
 
 /** Three frameworks in this JVM, each with a node. The second and the third also have a consumer bundle. */
 class ThreeFrameworksIT {
-    private static final int FIRST_ENTRY = 64 + 56; // after the segment header and the first record
-
     @TempDir
     static Path directory;
 
@@ -161,14 +159,15 @@ class ThreeFrameworksIT {
     @Test
     @SuppressWarnings("BanJNDI") // connects only to this JVM
     void H37_corruptNodeReportsOverJmxAndRecoversFromLeader() throws Exception {
-        container(1).reference("(ngrid.queue=orders)"); // ensures that its log has more than one entry
+        for (int number = 1; number <= 3; number++) {
+            container(number).reference("(ngrid.queue=orders)"); // the others see it once the cluster has formed
+        }
         for (int number = 1; number <= 3; number++) {
             container(number).bundle("io.ngrid.node").stop();
         }
-        Path log = directory.resolve("data-0/group-0/log/0000000000000001.log");
-        byte[] corrupted = Files.readAllBytes(log);
-        corrupted[FIRST_ENTRY + 10] ^= 1;
-        Files.write(log, corrupted);
+        // Damage to the log would be harmless if an earlier test has caused a checkpoint.
+        Path vote = directory.resolve("data-0/group-0/vote");
+        Files.write(vote, new byte[(int) Files.size(vote)]);
         JMXConnectorServer connectorServer = JMXConnectorServerFactory.newJMXConnectorServer(
                 new JMXServiceURL("rmi", "127.0.0.1", 0), null, ManagementFactory.getPlatformMBeanServer());
         connectorServer.start();
@@ -177,7 +176,7 @@ class ThreeFrameworksIT {
             MBeanServerConnection server = connector.getMBeanServerConnection();
             awaitState(server, "DEGRADED");
             assertThat((String) server.getAttribute(new ObjectName("io.ngrid:type=Node,node=node-1"), "Reason"))
-                    .startsWith("group-0/log/0000000000000001.log is corrupt at offset " + FIRST_ENTRY + ": ")
+                    .startsWith("group-0/vote is corrupt at offset 0: ")
                     .contains("Do not delete " + directory.resolve("data-0"));
             container(2).bundle("io.ngrid.node").start();
             container(3).bundle("io.ngrid.node").start();

@@ -263,6 +263,17 @@ class DamagedFilesTest {
     }
 
     @Test
+    void unreadableSectorInTheLogBeforeTheCheckpointPreventsNoStart() throws IOException {
+        start(1);
+        assertThat(queue(1).offerAll(elements(COUNT + 1, COUNT + 1))).isTrue();
+        cluster.stop(1);
+        damage(1, file(1, ".log"), COUNT / 2, 0, Damage.READ_ERROR);
+        cluster.start(1);
+        assertThat(view(1).verify().corrupt()).isZero();
+        assertThat(drain(1)).isEqualTo(elements(1, COUNT + 1));
+    }
+
+    @Test
     void returningPeerRepairsAnElementThatWasSetAside() throws IOException {
         start(3);
         cluster.stop(1);
