@@ -1,8 +1,10 @@
 package io.ngrid.node;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
@@ -32,16 +34,19 @@ import io.ngrid.transport.NettyTransportFactory;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,11 +54,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nightly backups of real nodes whose wall clock the test sets. Days are those of January 2027, and times are in UTC. */
 class ScheduledBackupsTest {
     private interface Fault {
         void apply(Path backup) throws IOException;
+    }
+
+    /** Blocks like a file channel on a disk that does not answer: an interrupt closes it, and that waits for the operation. */
+    private static final class HungChannel extends AbstractInterruptibleChannel {
+        final CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
+        final String step;
+        volatile @Nullable Thread blocked;
+
+        HungChannel(String step) {
+            this.step = step;
+        }
+
+        void use() throws IOException {
+            begin();
+            blocked = Thread.currentThread();
+            answer.join();
+            end(true);
+        }
+
+        @Override
+        protected void implCloseChannel() {
+            answer.join();
+        }
     }
 
     @TempDir
@@ -67,6 +96,7 @@ class ScheduledBackupsTest {
     private volatile Fault fault = backup -> {};
 
     private volatile long addedCopyBytes;
+    private volatile @Nullable HungChannel hung;
 
     @BeforeEach
     void configure() throws IOException {
@@ -180,6 +210,65 @@ class ScheduledBackupsTest {
 
         assertThat(names()).containsExactly(name(1, "12:00"), name(2, "02:30"), name(4, "02:30"), name(5, "02:30"));
         assertThat(awaitStatus(1, BackupStatus::overdue).latest()).isEqualTo(name(1, "12:00"));
+    }
+
+    @Test
+    void surplusIsDeletedBeforeABackupExceptTheNewestUndamagedOne() throws IOException {
+        cluster.with(config -> config.option("backup.keep", "4"));
+        startAndAwaitFirstBackup();
+        for (int day = 2; day <= 4; day++) {
+            awaitBackupAt(day, "02:30");
+        }
+        cluster.stop(1);
+        damage(backups.resolve(name(4, "02:30")));
+        addedCopyBytes = Files.getFileStore(directory).getTotalSpace();
+        now = at(5, "02:30");
+        cluster.start(1, config -> config.option("backup.keep", "1"));
+
+        assertThat(awaitFailure().latest()).isEqualTo(name(3, "02:30"));
+        assertThat(names()).containsExactly(name(3, "02:30"), name(4, "02:30"));
+    }
+
+    @Test
+    void clockThatIsSetBackDeletesNoLaterBackupBeforeItHasANewOne() throws IOException {
+        startAndAwaitFirstBackup();
+        awaitBackupAt(9, "02:30");
+        cluster.stop(1);
+        addedCopyBytes = Files.getFileStore(directory).getTotalSpace();
+        now = at(5, "02:30");
+        cluster.start(1, config -> config.option("backup.keep", "1"));
+
+        awaitFailure();
+        assertThat(names()).containsExactly(name(1, "12:00"), name(9, "02:30"));
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"backUp", "saved", "backupLabel"})
+    void nodeRestartsWithAnotherDirectoryWhileTheDiskHangs(String step) throws IOException {
+        startAndAwaitFirstBackup();
+        cluster.node(1).queue("orders", Codecs.string()).add("order");
+        Path healthy = Files.createDirectory(directory.resolve("healthy"));
+        HungChannel disk = new HungChannel(step);
+        try {
+            hung = disk;
+            now = at(2, "02:30");
+            eventually().until(() -> disk.blocked != null);
+            hung = null;
+
+            assertTimeoutPreemptively(
+                    Timeouts.HANG,
+                    () -> cluster.start(1, config -> config.option("backup.directory", healthy.toString())));
+
+            awaitBackupAt(2, "02:30");
+            assertThat(healthy.resolve(name(2, "02:30"))).isDirectory();
+        } finally {
+            disk.answer.complete(null);
+        }
+        eventually().until(() -> !requireNonNull(disk.blocked).isAlive());
+        assertThat(names()).contains(name(1, "12:00"));
+        assertThat(cluster.node(1).queue("orders", Codecs.string())).containsExactly("order");
+        assertThat(view(1).verify().corrupt()).isZero();
     }
 
     @Test
@@ -394,6 +483,10 @@ class ScheduledBackupsTest {
 
     private <T> T withFaults(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
+            HungChannel disk = hung;
+            if (disk != null && disk.step.equals(method.getName())) {
+                disk.use();
+            }
             Object result;
             try {
                 result = method.invoke(target, args);

@@ -137,6 +137,17 @@ final class BackupDirectory {
     }
 
     /**
+     * Like {@link #retain} before a backup, whose room a lowered count or a failed deletion may have taken. It leaves the backups
+     * from the future, which are the newest if this clock is wrong.
+     */
+    void deleteSurplus(long nowMillis, int count, Consumer<Entry> damaged) throws IOException {
+        List<Entry> newestFirst = upTo(nowMillis).toList();
+        if (newestFirst.size() > count) {
+            deleteBeyond(count, newestFirst, null, damaged);
+        }
+    }
+
+    /**
      * Deletes the oldest backups beyond a number, except the newest undamaged one.
      *
      * @param added the backup that has just been verified
@@ -147,12 +158,17 @@ final class BackupDirectory {
         List<Entry> newestFirst = new ArrayList<>(upTo(added.takenMillis).toList());
         entries(children().stream().filter(path -> takenMillis(path) > added.takenMillis))
                 .forEach(newestFirst::add);
+        deleteBeyond(count, newestFirst, added, damaged);
+    }
+
+    private void deleteBeyond(int count, List<Entry> newestFirst, @Nullable Entry verified, Consumer<Entry> damaged)
+            throws IOException {
         boolean undamagedKept = false;
         for (int i = 0; i < newestFirst.size(); i++) {
             Entry entry = newestFirst.get(i);
             if (!undamagedKept && entry.isComplete()) {
                 // One that fails the check stays too, because the cause may be temporary.
-                undamagedKept = entry.equals(added) || isIntact(entry.path);
+                undamagedKept = entry.equals(verified) || isIntact(entry.path);
                 if (!undamagedKept) {
                     damaged.accept(entry);
                 }

@@ -11,6 +11,7 @@ import io.ngrid.node.schedule.CronFields;
 import io.ngrid.node.schedule.Occurrences;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.LockView;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,7 @@ public final class ScheduledBackups implements AutoCloseable {
     private final StorageFactory storage;
     private final InstantSource clock;
     private final Host host;
+    private final String threadName;
     private final TaskTimer timer;
     private final long startedMillis;
     private volatile Published published = new Published(null, "");
@@ -98,7 +101,8 @@ public final class ScheduledBackups implements AutoCloseable {
         this.storage = storage;
         this.clock = clock;
         this.host = host;
-        this.timer = new TaskTimer("ngrid-" + config.nodeId() + "-scheduled-backups");
+        this.threadName = "ngrid-" + config.nodeId() + "-scheduled-backups";
+        this.timer = new TaskTimer(threadName);
         this.startedMillis = clock.millis();
     }
 
@@ -203,6 +207,8 @@ public final class ScheduledBackups implements AutoCloseable {
         IOException undeleted = null;
         try {
             directory.deleteLeftovers(); // first, because the backup may need their space
+            directory.deleteSurplus(clock.millis(), keep, damaged::add);
+            var unused = examine(directory); // if the backup fails, the status must not name a damaged one
         } catch (IOException e) { // must not prevent the backup
             undeleted = e;
         }
@@ -227,9 +233,17 @@ public final class ScheduledBackups implements AutoCloseable {
         published = new Published(good, reason);
     }
 
-    /** Cancels a backup in progress, whose files are deleted. */
+    /** Cancels a backup in progress, whose files are deleted. Waits up to a second. */
     @Override
     public void close() {
-        timer.close();
+        timer.shutdown();
+        // Interrupting a thread that uses a file channel blocks until its disk answers, so another thread does that.
+        Thread closer = Threads.daemon(threadName + "-close", timer::close);
+        try {
+            closer.start();
+        } catch (OutOfMemoryError e) { // closing the node cancels the copy too
+            return;
+        }
+        Threads.join(List.of(closer));
     }
 }

@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Administrative operations for operators and tools. They may be called from any thread and run on the event loop. A
@@ -42,6 +44,11 @@ public final class NodeOperations {
          */
         void write(LogPosition last, long epoch);
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeOperations.class);
+
+    /** A backup's disk can hang for good, as a network file system does without its server. */
+    private static final long BACKUP_ABORT_NANOS = 5_000_000_000L;
 
     private final NodeId self;
     private final NodeContext node;
@@ -73,7 +80,12 @@ public final class NodeOperations {
     /** Fails all pending operations because the node is closing. Event loop only. */
     void close() {
         verifyTask.close();
-        backupTask.close();
+        String abandoned =
+                "the node was closed while the disk of a backup did not answer. Check that disk, and delete the"
+                        + " backup if it has no MANIFEST";
+        if (!backupTask.closeWithin(BACKUP_ABORT_NANOS, abandoned)) {
+            LOG.warn("event=backup_abandoned node={} reason=\"{}\"", self, abandoned);
+        }
         deleteTask.close();
         node.transfers.failPending(closed());
         node.membership.failPending(closed());

@@ -38,6 +38,16 @@ public interface Lane {
      */
     void stop();
 
+    /**
+     * Like {@link #stop}, but blocks for a limited time. A lane without a thread of its own cannot hang, so it ignores the limit.
+     *
+     * @return false if a task is still running; the lane then stops after its tasks
+     */
+    default boolean stopWithin(long nanos) {
+        stop();
+        return true;
+    }
+
     /** Periodic work, run after a lane's tasks and when its deadline passes. */
     @FunctionalInterface
     interface Tick {

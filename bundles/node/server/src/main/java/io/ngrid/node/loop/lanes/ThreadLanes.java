@@ -7,6 +7,7 @@ import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -106,12 +107,15 @@ public final class ThreadLanes implements Lanes {
 
         @Override
         public void stop() {
+            var unused = stopWithin(Long.MAX_VALUE);
+        }
+
+        @Override
+        public boolean stopWithin(long nanos) {
             stopping = true;
             signalled.set(true);
             unblock();
-            if (Thread.currentThread() != thread) {
-                Uninterruptibly.join(thread);
-            }
+            return Thread.currentThread() == thread || Uninterruptibly.join(thread, nanos, TimeUnit.NANOSECONDS);
         }
 
         @Override

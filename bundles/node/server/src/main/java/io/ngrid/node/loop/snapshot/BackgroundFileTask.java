@@ -4,6 +4,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.spi.storage.UnfinishedException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ public final class BackgroundFileTask {
     private final String role;
     private final String activity;
     private @Nullable Lane lane;
+    private @Nullable CompletableFuture<?> pending;
     private volatile boolean closed;
 
     public BackgroundFileTask(Lanes lanes, Lane loop) {
@@ -56,6 +58,7 @@ public final class BackgroundFileTask {
             result.completeExceptionally(e);
             return;
         }
+        pending = result;
         lane.execute(() -> {
             try {
                 result.complete(task.apply(this::checkOpen));
@@ -77,9 +80,27 @@ public final class BackgroundFileTask {
         stopLane();
     }
 
+    /**
+     * Aborts a task that changes none of the node's files, and abandons it if it does not stop in time.
+     *
+     * @param failure the message for the caller of an abandoned task
+     * @return false if the task was abandoned; it ends at its next step
+     */
+    public boolean closeWithin(long nanos, String failure) {
+        closed = true;
+        Lane running = lane;
+        lane = null;
+        if (running == null || running.stopWithin(nanos)) {
+            return true;
+        }
+        Objects.requireNonNull(pending).completeExceptionally(new NodeClosedException(failure));
+        return false;
+    }
+
     private void stopLane() {
         Lane running = lane;
         lane = null;
+        pending = null;
         if (running != null) {
             running.stop();
         }
