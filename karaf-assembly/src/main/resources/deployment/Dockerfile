@@ -8,9 +8,9 @@ FROM eclipse-temurin:17-jre-noble
 RUN command -v curl \
  || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
 
-# Group 0 may write the volume, so that the image also runs with an arbitrary user ID.
+# Group 0 may write the volumes, so that the image also runs with an arbitrary user ID.
 RUN useradd --uid 10001 --gid 0 --no-create-home --home-dir /var/lib/ngrid --shell /usr/sbin/nologin ngrid \
- && install -d -o 10001 -g 0 -m 0770 /var/lib/ngrid
+ && install -d -o 10001 -g 0 -m 0770 /var/lib/ngrid /backup
 
 COPY bin /opt/ngrid/bin
 COPY deploy /opt/ngrid/deploy

@@ -13,6 +13,9 @@ x-environment: &environment
   NGRID_AMQP_HOST: 0.0.0.0
   NGRID_AMQP_PORT: 5671
   NGRID_AMQP_STRICT_ACCESS: "true"
+  # A backup every night, in a volume that all nodes share; see docs/operate/containers.md.
+  NGRID_BACKUP_CRON: 30 2 * * *
+  NGRID_BACKUP_DIRECTORY: /backup
   NGRID_QUEUE_ORDERS_NAME: orders
   NGRID_JAVA_OPTS: -Xmx512m -XX:+ExitOnOutOfMemoryError
 
@@ -59,7 +62,7 @@ services:
       NGRID_TLS_TRUSTED: /etc/ngrid/tls/node-1/trusted.pem
       NGRID_AMQP_TLS_CERTIFICATE: /etc/ngrid/tls/node-1/certificate.pem
       NGRID_AMQP_TLS_KEY: /etc/ngrid/tls/node-1/key.pem
-    volumes: ["node-1:/var/lib/ngrid", "certificates:/etc/ngrid:ro"]
+    volumes: ["node-1:/var/lib/ngrid", "certificates:/etc/ngrid:ro", "backups:/backup"]
 
   node-2:
     <<: *node
@@ -73,7 +76,7 @@ services:
       NGRID_TLS_TRUSTED: /etc/ngrid/tls/node-2/trusted.pem
       NGRID_AMQP_TLS_CERTIFICATE: /etc/ngrid/tls/node-2/certificate.pem
       NGRID_AMQP_TLS_KEY: /etc/ngrid/tls/node-2/key.pem
-    volumes: ["node-2:/var/lib/ngrid", "certificates:/etc/ngrid:ro"]
+    volumes: ["node-2:/var/lib/ngrid", "certificates:/etc/ngrid:ro", "backups:/backup"]
 
   node-3:
     <<: *node
@@ -87,9 +90,10 @@ services:
       NGRID_TLS_TRUSTED: /etc/ngrid/tls/node-3/trusted.pem
       NGRID_AMQP_TLS_CERTIFICATE: /etc/ngrid/tls/node-3/certificate.pem
       NGRID_AMQP_TLS_KEY: /etc/ngrid/tls/node-3/key.pem
-    volumes: ["node-3:/var/lib/ngrid", "certificates:/etc/ngrid:ro"]
+    volumes: ["node-3:/var/lib/ngrid", "certificates:/etc/ngrid:ro", "backups:/backup"]
 
 volumes:
+  backups:
   certificates:
   node-1:
   node-2:

@@ -1,5 +1,5 @@
 # Restores a backup into a new volume for the pod ngrid-0 of kubernetes.yaml: see docs/operate/restore-cluster.md.
-# Set the image, the claim that holds the backups, and the backup's directory first.
+# Set the image and the backup's directory first. The claim ngrid-backup is that of kubernetes-backup.yaml.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

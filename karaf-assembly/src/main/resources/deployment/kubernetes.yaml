@@ -1,4 +1,5 @@
 # Three nodes with TLS. Create the secrets ngrid-tls and ngrid-admin, and set the image first: see docs/operate/containers.md.
+# kubernetes-backup.yaml and kubernetes-backup-patch.yaml add backups.
 apiVersion: v1
 kind: Service
 metadata:

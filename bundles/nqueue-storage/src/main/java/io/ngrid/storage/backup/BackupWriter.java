@@ -61,7 +61,7 @@ public final class BackupWriter {
                             + " does not exist: create it, or mount its disk",
                     e);
         } catch (IOException e) {
-            throw new UnfinishedException("cannot create the directory " + directory + ": " + e, e);
+            throw new UnfinishedException("cannot create the directory " + directory + ": " + e + remedy(directory), e);
         }
         try (NioDisk disk = new NioDisk(directory);
                 NioDisk parent = NioDisk.readOnly(directory.resolveSibling(""))) {
@@ -69,6 +69,17 @@ public final class BackupWriter {
             return write(disk, snapshot, identity, request);
         } catch (IOException e) {
             throw new UnfinishedException("cannot write the backup " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The operator's own shell can usually write there, so the cause is not obvious. */
+    private static String remedy(Path directory) {
+        try {
+            return Files.getFileStore(directory.resolveSibling("")).isReadOnly()
+                    ? ". Under systemd, add its parent to ReadWritePaths of the unit. In a container, mount a writable volume there"
+                    : "";
+        } catch (IOException e) {
+            return "";
         }
     }
 

@@ -248,6 +248,31 @@ class ContainerIT {
     }
 
     @Test
+    void eachTemplateSchedulesBackupsInADirectoryThatItCanWrite() throws Exception {
+        DeploymentFiles files = new DeploymentFiles(installation.home());
+        String key = "NGRID_BACKUP_DIRECTORY";
+        Map<String, String> unit = files.systemdUnit();
+        Map<String, String> compose = files.composeService("node-1");
+        Map<String, String> pod = files.pod("kubernetes-backup-patch.yaml", "ngrid-0", "test");
+        assertThat(List.of(unit, compose, pod)).allMatch(variables -> variables.containsKey("NGRID_BACKUP_CRON"));
+
+        assertThat(files.text("ngrid.service"))
+                .containsPattern(
+                        "(?m)^ReadWritePaths=.*-" + Path.of(unit.get(key)).getParent() + "( |$)");
+        assertThat(files.text("compose.yaml").lines().filter(line -> line.contains("volumes: [\"node-")))
+                .hasSize(3)
+                .allMatch(line -> line.contains("\"backups:" + compose.get(key) + "\""));
+        // A new volume gets its owner from the image.
+        assertThat(files.text("Dockerfile")).containsPattern("install -d -o 10001 .* " + compose.get(key) + "\n");
+        for (String file : List.of("kubernetes-backup-patch.yaml", "kubernetes-restore.yaml")) {
+            assertThat(files.text(file)).contains("mountPath: " + pod.get(key) + "\n", "claimName: ngrid-backup\n");
+        }
+        assertThat(files.text("kubernetes-backup.yaml")).contains("  name: ngrid-backup\n", "[ReadWriteMany]");
+        assertThat(files.restoreArguments().get(3)).startsWith(pod.get(key) + "/");
+        assertThat(check(pod).exits(0)).isEmpty();
+    }
+
+    @Test
     void wrongVariablesAreRefused() throws Exception {
         Map<String, String> wrong = Map.of(
                 "KARAF_BASE", volume("node").toString(),

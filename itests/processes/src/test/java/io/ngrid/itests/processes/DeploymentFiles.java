@@ -25,11 +25,16 @@ final class DeploymentFiles {
 
     /** The variables of a pod of the StatefulSet, with field references and {@code $(NAME)} resolved. */
     Map<String, String> pod(String name, String namespace) throws IOException {
+        return pod("kubernetes.yaml", name, namespace);
+    }
+
+    /** The variables that a file gives a pod. */
+    Map<String, String> pod(String file, String name, String namespace) throws IOException {
         Map<String, String> fields = Map.of("metadata.name", name, "metadata.namespace", namespace);
         Map<String, String> variables = new HashMap<>();
         Matcher entry = Pattern.compile(
                         "- name: ([A-Z_]+)\\s+(?:value: \"?([^\"\n]*)\"?|valueFrom:\\s+fieldRef:\\s+fieldPath: (.*))")
-                .matcher(text("kubernetes.yaml"));
+                .matcher(text(file));
         while (entry.find()) {
             String value = entry.group(2) == null
                     ? fields.get(entry.group(3))
