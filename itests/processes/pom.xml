@@ -407,6 +407,19 @@
               </artifactItems>
             </configuration>
           </execution>
+          <!-- For RolesIT. The version is that of Karaf's feature jolokia. -->
+          <execution>
+            <id>jolokia</id>
+            <phase>${ngrid.slowFixtures.phase}</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.jolokia:jolokia-osgi:1.7.1</artifact>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
           <execution>
             <id>stock-karaf</id>
             <phase>${ngrid.slowFixtures.phase}</phase>

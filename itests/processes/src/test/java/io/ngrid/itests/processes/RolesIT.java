@@ -10,6 +10,7 @@ import io.ngrid.management.PolicyChangeInfo;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,46 @@ class RolesIT {
                 .untilAsserted(
                         () -> assertThat(shell("viewer", "queue-pause none")).contains("needs the role manager"));
         checkCommands();
+    }
+
+    @Test
+    void throughJolokia() throws Exception {
+        node.edit(
+                "org.jolokia.osgi.cfg",
+                Map.of("org.jolokia.user", "karaf", "org.jolokia.realm", "karaf", "org.jolokia.authMode", "jaas"));
+        node.edit("jmx.acl.io.ngrid.Cluster.cfg", Map.of("createQueue[/secret/,/.*/]", "admin"));
+        start();
+        KarafNodes.shell(
+                node, "bundle:install -s " + Path.of("target/jolokia-osgi.jar").toUri());
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                mayRequest("admin", "exec/io.ngrid:type=Queue,node=node-1,name=default/showSettings"))
+                        .isTrue());
+
+        String cluster = "exec/io.ngrid:type=Cluster,node=node-1/";
+        for (Map.Entry<String, String> request : Map.of(
+                        "read/io.ngrid:type=Node,node=node-1/Ready",
+                        "viewer",
+                        "read/io.ngrid:type=Node,node=node-1/State",
+                        "viewer",
+                        cluster + "showOverview",
+                        "viewer",
+                        cluster + "createQueue/open/capacity=5",
+                        "manager",
+                        cluster + "createQueue/secret/capacity=5",
+                        "admin",
+                        "exec/io.ngrid:type=Queue,node=node-1,name=default/delete/true",
+                        "admin")
+                .entrySet()) {
+            assertLowestRole(request.getKey(), request.getValue(), user -> mayRequest(user, request.getKey()));
+        }
+        assertLowestRole("a rule for arguments", "manager", user -> mayCall(user, bean -> bean.createQueue("new", "")));
+    }
+
+    private boolean mayRequest(String user, String path) throws Exception {
+        String answer = Loopback.get(node.httpPort(), "/jolokia/" + path, user).body();
+        assertThat(answer).containsAnyOf("\"status\":200", "lacks the role");
+        return answer.contains("\"status\":200");
     }
 
     private void install(String classifier, String pid) throws IOException {

@@ -39,9 +39,15 @@ public final class ProgressBean {
     /** Registers the MBean, unless it exists or there has been no installation. */
     public void register() {
         if (Files.exists(progress.file())) {
-            Attributes attributes = () -> progress.lines().toArray(String[]::new);
-            change(name -> server.registerMBean(new Bean(attributes), name));
+            change(name -> server.registerMBean(new Bean(guarded(name)), name));
         }
+    }
+
+    private Attributes guarded(ObjectName name) {
+        return () -> {
+            AccessLists.check(name, "getProgress", null, null);
+            return progress.lines().toArray(String[]::new);
+        };
     }
 
     /** Replaces the MBean of the management bundle, which is about to stop. */

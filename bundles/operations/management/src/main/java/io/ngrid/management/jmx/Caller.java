@@ -1,12 +1,11 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.management.installer.AccessLists;
 import io.ngrid.spi.view.Actor;
-import java.security.AccessController;
 import java.security.Principal;
 import java.util.Set;
 import javax.management.remote.JMXPrincipal;
 import javax.security.auth.Subject;
-import org.jspecify.annotations.Nullable;
 
 /** Identifies the user of the current JMX call. */
 final class Caller {
@@ -19,7 +18,7 @@ final class Caller {
     private Caller() {}
 
     static Actor actor() {
-        Subject subject = subject();
+        Subject subject = AccessLists.caller();
         Set<Principal> principals = subject == null ? Set.of() : subject.getPrincipals();
         String user = principals.stream()
                 .filter(principal -> principal instanceof JMXPrincipal
@@ -28,18 +27,5 @@ final class Caller {
                 .findFirst()
                 .orElse(UNAUTHENTICATED);
         return new Actor(user, Actor.Channel.JMX);
-    }
-
-    /** Subject.current exists since Java 18, and Subject.getSubject can fail since Java 23. */
-    @SuppressWarnings("removal")
-    private static @Nullable Subject subject() {
-        if (Runtime.version().feature() < 18) {
-            return Subject.getSubject(AccessController.getContext());
-        }
-        try {
-            return (Subject) Subject.class.getMethod("current").invoke(null);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot determine the user of the JMX call", e);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.ngrid.management.jmx;
 
 import io.ngrid.management.Description;
+import io.ngrid.management.installer.AccessLists;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -9,19 +10,24 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import javax.management.AttributeList;
+import javax.management.AttributeNotFoundException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
+import javax.management.MBeanServer;
 import javax.management.NotificationEmitter;
+import javax.management.ObjectName;
 import javax.management.ReflectionException;
 import javax.management.StandardMBean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An MXBean whose metadata comes from the {@link Description}s on its interface. It extends StandardMBean so that the
- * MBean server recognizes it as an MXBean regardless of its class name.
+ * MBean server recognizes it as an MXBean regardless of its class name. Every call through an MBean server must pass the
+ * {@link AccessLists}; no attribute is writable.
  */
 abstract class DescribedMBean extends StandardMBean {
     /** The methods of an interface by name and arity. */
@@ -29,6 +35,8 @@ abstract class DescribedMBean extends StandardMBean {
 
     /** The metadata by class. It is immutable, and takes more memory than the rest of a bean. */
     private static final Map<Class<?>, MBeanInfo> INFOS = new ConcurrentHashMap<>();
+
+    private volatile ObjectName objectName = ObjectName.WILDCARD;
 
     protected DescribedMBean(Class<?> type) {
         super(type, true);
@@ -50,10 +58,32 @@ abstract class DescribedMBean extends StandardMBean {
         });
     }
 
+    @Override
+    public ObjectName preRegister(MBeanServer server, ObjectName name) throws Exception {
+        objectName = name;
+        return super.preRegister(server, name);
+    }
+
+    @Override
+    public @Nullable Object getAttribute(String attribute)
+            throws AttributeNotFoundException, MBeanException, ReflectionException {
+        AccessLists.checkRead(objectName, getMBeanInfo(), attribute);
+        return super.getAttribute(attribute);
+    }
+
+    @Override
+    public AttributeList getAttributes(String[] attributes) {
+        for (String attribute : attributes) {
+            AccessLists.checkRead(objectName, getMBeanInfo(), attribute);
+        }
+        return super.getAttributes(attributes);
+    }
+
     /** Rejects null arguments, which no operation accepts, by name. */
     @Override
     public @Nullable Object invoke(String name, @Nullable Object @Nullable [] arguments, String @Nullable [] signature)
             throws MBeanException, ReflectionException {
+        AccessLists.check(objectName, name, arguments, signature);
         int missing = arguments == null ? -1 : Arrays.asList(arguments).indexOf(null);
         if (arguments != null && missing >= 0) {
             method(name, arguments.length).ifPresent(method -> {

@@ -272,7 +272,7 @@ final class Installations {
         headers.putValue(Constants.BUNDLE_ACTIVATOR, InstallerActivator.class.getName());
         headers.putValue(
                 Constants.IMPORT_PACKAGE,
-                "javax.management,org.apache.karaf.features,org.apache.karaf.kar,org.osgi.framework,"
+                "javax.management,javax.security.auth,org.apache.karaf.features,org.apache.karaf.kar,org.osgi.framework,"
                         + "org.osgi.framework.dto,org.osgi.framework.hooks.service,org.osgi.framework.startlevel,"
                         + "org.osgi.framework.wiring,org.osgi.service.blueprint.container;resolution:=optional,"
                         + "org.osgi.service.component.runtime,org.osgi.service.component.runtime.dto,"
