@@ -11,15 +11,19 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * Everything that one node needs to form a cluster with TLS. The file has two lines of settings, followed by the key and both
- * certificates in PEM, so a file that is cut off always lacks a block.
+ * certificates in PEM, so a file that is cut off always lacks a block. A checksum of the settings reveals a line that is cut off; files up to
+ * release 1.10.0 have none.
  *
  * @param self the node's address, which has an ID
  * @param peers all nodes, including this one
@@ -33,7 +37,9 @@ public record SetupFile(
     /** The end of the file's name, after the node ID. */
     public static final String SUFFIX = ".setup";
 
-    private static final Pattern SETTINGS = Pattern.compile("(?m)^node = (\\S+@\\S+)\\Rpeers = (.+)$");
+    /** Matches the text without white space. No address contains any, so it does not matter where lines were wrapped or joined. */
+    private static final Pattern SETTINGS =
+            Pattern.compile("(?:checksum=([^=]*))?node=([^=]+)peers=([^=]*?)-----BEGIN");
 
     /** The node's ID. */
     public NodeId node() {
@@ -48,8 +54,15 @@ public record SetupFile(
     /** Encodes the file. */
     public String text() throws CertificateEncodingException {
         return "# Apply this file on " + node() + " with ngrid:tls-apply. It contains the private key of that node.\n"
+                + "checksum = " + checksum() + "\n"
                 + "node = " + self + "\npeers = " + peerList() + "\n"
                 + Pem.of(key) + Pem.of(List.of(certificate, authority));
+    }
+
+    private String checksum() {
+        CRC32 checksum = new CRC32();
+        checksum.update((self + " " + peerList()).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 
     /**
@@ -77,11 +90,17 @@ public record SetupFile(
     }
 
     private static SetupFile parse(byte[] content) throws GeneralSecurityException {
-        Matcher settings = SETTINGS.matcher(new String(content, StandardCharsets.UTF_8));
+        String text = withoutLayout(content);
+        String compact = text.replaceAll("\\s", "");
+        Matcher settings = SETTINGS.matcher(compact);
         if (!settings.find()) {
             throw new GeneralSecurityException("it lacks the lines for node and peers");
         }
-        Pem pem = new Pem(content);
+        String rest = compact.substring(0, settings.start()) + " " + compact.substring(settings.end());
+        if (rest.contains("peers=") || rest.contains("checksum=")) {
+            throw new GeneralSecurityException("its settings are repeated, or have other text between them");
+        }
+        Pem pem = new Pem(text.getBytes(StandardCharsets.UTF_8));
         List<X509Certificate> chain = pem.certificates();
         PrivateKey key = chain.size() == 2 ? pem.key(chain.get(0).getPublicKey()) : null;
         if (key == null) {
@@ -90,11 +109,29 @@ public record SetupFile(
         if (!Credentials.matches(key, chain.get(0)) || !CertificatePath.isIssuedBy(chain.get(0), chain.get(1))) {
             throw new GeneralSecurityException("its key and certificates do not belong together");
         }
-        List<PeerAddress> peers = Pattern.compile(", ")
-                .splitAsStream(settings.group(2))
+        if (settings.group(3).endsWith(",")) {
+            throw new GeneralSecurityException("its list of peers ends with a comma");
+        }
+        List<PeerAddress> peers = Stream.of(settings.group(3).split(",", -1))
                 .map(PeerAddress::parse)
                 .toList();
-        return new SetupFile(PeerAddress.parse(settings.group(1)), peers, key, chain.get(0), chain.get(1));
+        SetupFile setup = new SetupFile(PeerAddress.parse(settings.group(2)), peers, key, chain.get(0), chain.get(1));
+        if (setup.self.id() == null || !peers.contains(setup.self)) {
+            throw new GeneralSecurityException("its node " + setup.self + " has no ID, or is not among its peers");
+        }
+        if (settings.group(1) != null && !settings.group(1).equals(setup.checksum())) {
+            throw new GeneralSecurityException("its lines for node and peers do not match their checksum");
+        }
+        return setup;
+    }
+
+    /** Decodes the file, and removes the quotation marks of a reply and the special spaces of formatted mail. */
+    private static String withoutLayout(byte[] content) {
+        boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFF || content[0] == (byte) 0xFE);
+        return new String(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                .replaceAll("\\p{Cf}", "")
+                .replaceAll("\\p{Zs}", " ")
+                .replaceAll("(?m)^[> \\t]+", "");
     }
 
     /** Omits the key. */

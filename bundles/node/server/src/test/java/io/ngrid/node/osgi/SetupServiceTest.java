@@ -22,6 +22,7 @@ import io.ngrid.transport.tls.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -324,5 +325,54 @@ class SetupServiceTest {
         }
         assertThat(SetupFile.read(Files.writeString(copy, text.replace("\n", "\r\n"))))
                 .isEqualTo(SetupFile.read(file("node-1")));
+    }
+
+    @Test
+    void aFileSurvivesMailProgramsAndTerminals() throws IOException {
+        SetupFile original = SetupFile.read(file("node-2"));
+        String current = Files.readString(file("node-2"));
+        Path copy = directory.resolve("copy");
+        for (String text : List.of(current, withoutChecksum(current))) {
+            List<String> copies = new ArrayList<>(List.of(
+                    "\uFEFF" + text,
+                    text.replace(' ', '\u00A0'),
+                    text.replace("\n", " "),
+                    text.replace("\n", "  \r\n\r\n"),
+                    text.indent(4),
+                    "Here it is:\n" + text.replaceAll("(?m)^", "> > ") + "-- \nAlice\n"));
+            for (int width = 32; width <= 80; width++) {
+                copies.add(text.replaceAll("(.{" + width + "})", "$1\n"));
+                copies.add(text.replaceAll("(?m)^(?=.{" + width + "})(.{1," + width + "} )", "$1\n"));
+            }
+            for (String changed : copies) {
+                assertThat(SetupFile.read(Files.writeString(copy, changed))).isEqualTo(original);
+            }
+            assertThat(SetupFile.read(Files.writeString(copy, text, StandardCharsets.UTF_16)))
+                    .isEqualTo(original);
+        }
+    }
+
+    @Test
+    void aFileWhosePeersAreIncompleteIsRefused() throws IOException {
+        String text = Files.readString(file("node-2"));
+        String peers = SetupFile.read(file("node-2")).peerList();
+        String first = peers.substring(0, peers.indexOf(','));
+        List<String> copies = new ArrayList<>(List.of(
+                withoutChecksum(text).replace(peers, first),
+                withoutChecksum(text).replace(peers, peers + ", "),
+                withoutChecksum(text) + "peers = " + first,
+                text.replace("=", "=3D")));
+        for (int length = 0; length < peers.length(); length++) {
+            copies.add(text.replace(peers, peers.substring(0, length)));
+        }
+        for (String changed : copies) {
+            Path copy = Files.writeString(directory.resolve("copy"), changed);
+            assertThatThrownBy(() -> SetupFile.read(copy)).hasMessageContaining("is not a complete setup file");
+        }
+    }
+
+    /** The format up to release 1.10.0. */
+    private static String withoutChecksum(String text) {
+        return text.replaceFirst("checksum = .*\n", "");
     }
 }
