@@ -4,7 +4,9 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.MergedDeclarations;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Dictionary;
+import java.util.List;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.cm.ConfigurationEvent;
@@ -36,13 +38,28 @@ public final class OriginalFiles implements SynchronousConfigurationListener {
             Dictionary<String, Object> properties =
                     admin.getConfiguration(event.getPid(), null).getProperties();
             if (properties != null) {
-                MergedDeclarations.preserve(new ConfigFile(FrameworkUtil.asMap(properties)));
+                ConfigFile file = new ConfigFile(FrameworkUtil.asMap(properties));
+                MergedDeclarations.preserve(file);
+                logOverriddenKeys(file);
             }
         } catch (IOException e) {
             LOG.warn(
                     "cannot copy the file of {}, which has several declarations: {}",
                     Printable.of(event.getPid()),
                     e.toString());
+        }
+    }
+
+    /** A stock Karaf removes the ignored lines before a finding can report them. */
+    private static void logOverriddenKeys(ConfigFile file) {
+        String source = file.source();
+        boolean hasText = source.endsWith(".cfg") && !file.otherKeys().isEmpty(); // reading an empty file would wait
+        List<String> keys = hasText ? ConfigFile.overriddenKeys(Path.of(source)) : List.of();
+        if (!keys.isEmpty()) {
+            LOG.warn(
+                    "{} has different values for {}, and only the last line of a key applies",
+                    Printable.of(source),
+                    Printable.of(String.join(" and ", keys)));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.ngrid.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Permission;
@@ -46,6 +47,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.osgi.framework.BundleContext;
 
 /** Reads configuration files in the spellings that users write, with the File Install classes that Karaf uses. */
@@ -140,7 +143,13 @@ class EtcFilesTest {
         Map<String, String> files = new TreeMap<>();
         for (String name : List.of("node", "queue-default", "map-default", "amqp", "jms")) {
             String more = optional.getOrDefault(name, "");
-            files.put(name, Files.readString(current.resolve("io.ngrid." + name + ".cfg")) + more);
+            String file = "io.ngrid." + name + ".cfg";
+            files.put(
+                    name,
+                    (name.endsWith("-default")
+                                    ? Files.readString(current.resolve(file))
+                                    : ShippedFilesTest.withAllKeys(file))
+                            + more);
             files.put(name + "-1.5.0", Files.readString(old.resolve("ngrid-features-1.5.0-" + name + ".cfg")) + more);
         }
         return files;
@@ -202,6 +211,46 @@ class EtcFilesTest {
             }
         });
         return tests;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "amqp"})
+    void theLinesOfTheManualWorkAtTheTopOfAShippedFile(String kind) throws IOException {
+        String name = "io.ngrid." + kind + ".cfg";
+        List<String> known = keys(ShippedFilesTest.withAllKeys(name));
+        List<String> added = Manual.files("docs/(?!internals).*\\.md").stream()
+                .flatMap(page -> Manual.matches(Pattern.compile("(?s)```\\w*\n(.*?)```"), Manual.read(page)).stream())
+                .map(block -> block.group(1).stripIndent().replaceAll("(?m)^ *(#.*\n)?", ""))
+                .filter(block -> block.lines().allMatch(line -> line.isEmpty() || line.matches("[a-z.]+ +=.*")))
+                .map(EtcFilesTest::keys)
+                .filter(known::containsAll)
+                .flatMap(List::stream)
+                .toList();
+
+        assertThat(added).contains(kind.equals("node") ? "backup.zone" : "text.as.data");
+        assertThat(keys(Manual.read(GeneratedFiles.ETC + name)))
+                .as("the keys that SettingsGenerator does not comment out")
+                .doesNotContainAnyElementsOf(added);
+    }
+
+    private static List<String> keys(String text) {
+        return SETTING.matcher(text).results().map(line -> line.group(1)).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "amqp", "jms"})
+    void errorsNameANoBreakSpace(String kind) {
+        String text = ShippedFilesTest.withAllKeys("io.ngrid." + kind + ".cfg");
+        SoftAssertions.assertSoftly(softly -> SETTING.matcher(text).results().forEach(line -> {
+            for (String mistake :
+                    List.of(line.group(1) + "\u00A0= " + line.group(2), line.group(1) + " =\u00A0" + line.group(2))) {
+                // FileChecks reports the paths and patterns that accept it.
+                Throwable error = catchThrowable(() -> read(kind, text + mistake, StandardCharsets.UTF_8));
+                if (error != null) {
+                    softly.assertThat(error.getMessage()).as(mistake).contains("NO-BREAK SPACE");
+                }
+            }
+        }));
     }
 
     private Object read(String kind, String text, Charset charset) throws Exception {

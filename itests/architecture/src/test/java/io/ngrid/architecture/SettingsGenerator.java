@@ -22,6 +22,10 @@ record SettingsGenerator(GeneratedFiles files) {
     private static final String NAME = "name";
     private static final String PATTERN = "pattern";
 
+    /** The manual shows lines to add for these keys. The last line of a key applies, so a shipped one would override a line above it. */
+    private static final String COMMENTED_OUT = "node\\.id|host|port|peers|tls\\.(certificate|key|trusted)|backup\\..*"
+            + "|storage\\.check\\.interval|replication\\.lag\\.max|text\\.as\\.data";
+
     void generate() throws ReflectiveOperationException {
         sections("node", NodeSettings.SECTIONS);
         metatype(
@@ -119,7 +123,7 @@ record SettingsGenerator(GeneratedFiles files) {
         StringBuilder entries = new StringBuilder();
         for (Section<?> section : sections) {
             entries.append("\n# ---- " + section.title() + " ----\n");
-            section.keys().forEach(key -> entries.append(entry(key, "")));
+            section.keys().forEach(key -> entries.append(entry(key, key.name().matches(COMMENTED_OUT) ? "# " : "")));
         }
         configFile(kind, entries.toString());
     }

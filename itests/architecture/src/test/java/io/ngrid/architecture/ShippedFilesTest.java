@@ -98,13 +98,17 @@ class ShippedFilesTest {
 
     private static Map<String, String> file(String name) throws IOException {
         Map<String, String> settings = new TreeMap<>();
-        for (String line :
-                Files.readAllLines(Manual.ROOT.resolve("features/src/main/etc").resolve(name))) {
+        for (String line : withAllKeys(name).lines().toList()) {
             Matcher setting = SET.matcher(line);
             if (setting.matches()) {
                 settings.put(setting.group(1), setting.group(2).trim());
             }
         }
         return settings;
+    }
+
+    /** The text of a shipped file in which no key is commented out. Such a key is the last line of its paragraph. */
+    static String withAllKeys(String name) {
+        return Manual.read(GeneratedFiles.ETC + name).replaceAll("(?m)^# ([a-z.]+ =.*\n)(?=\n|\\z)", "$1");
     }
 }

@@ -1,12 +1,15 @@
 package io.ngrid.spi.environment;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.settings.ConfigLines;
 import io.ngrid.spi.settings.SettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,16 +35,15 @@ public final class VariableFiles {
     }
 
     /**
-     * Appends, because the last line for a key takes precedence. Line breaks become spaces, so that a list can span
+     * Replaces the lines of the key, because a key with two values raises a finding. Line breaks become spaces, so that a list can span
      * lines.
      */
     public void write(String variable, Path file, String key, String value) throws IOException {
         String text = value.strip().replace("\\", "\\\\").replaceAll("\\R", " ");
-        Files.writeString(
-                file,
-                "\n# " + variable + "\n" + key + " = " + text + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        // Latin-1 keeps the bytes of the file, whatever its encoding is.
+        String before = Files.exists(file) ? Files.readString(file, ISO_8859_1) : "";
+        String bytes = new String(text.getBytes(UTF_8), ISO_8859_1);
+        Files.writeString(file, ConfigLines.withValue(before + "\n", key, bytes), ISO_8859_1);
         written.add(new Line(variable, file, key));
     }
 

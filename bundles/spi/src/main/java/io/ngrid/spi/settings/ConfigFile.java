@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -44,6 +45,10 @@ public final class ConfigFile {
     private static final Pattern QUOTED_ITEM = Pattern.compile("(^|[,;])\\s*(\"[^\"]*\"|'[^']*')");
     static final Pattern COMMENT = Pattern.compile("\\s#|^#\\s");
 
+    /** Spaces other than the ordinary one, and characters without a width. Text that is copied from a web page often has them. */
+    private static final Pattern INVISIBLE =
+            Pattern.compile("[\\p{Z}\\u00AD\\u200B\\u200E\\u200F\\u2060\\uFEFF&&[^ ]]");
+
     private final Map<String, Object> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> ambiguous = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> known = new LinkedHashSet<>();
@@ -71,6 +76,36 @@ public final class ConfigFile {
         Object pid = configuration.get("service.pid");
         source = path != null ? path.toString() : pid != null ? pid.toString() : "";
         rawFile = path != null && source.endsWith(".cfg") && !otherKeys().isEmpty() ? RawConfigFile.read(path) : null;
+    }
+
+    /**
+     * Reads a file that Karaf has not delivered. Its variables stay in place.
+     *
+     * @param file a file with the syntax of {@code .cfg} files
+     * @return its keys and values, or nothing if it cannot be read
+     */
+    public static Optional<ConfigFile> unresolved(Path file) {
+        return Optional.ofNullable(RawConfigFile.read(file)).map(RawConfigFile::merged);
+    }
+
+    /**
+     * Finds the keys of a file for which Karaf ignores a value, because a later line has another.
+     *
+     * @param file a {@code .cfg} file
+     * @return the keys, without their values, which may be secret
+     */
+    public static List<String> overriddenKeys(Path file) {
+        RawConfigFile text = RawConfigFile.read(file);
+        return text == null ? List.of() : text.overriddenKeys();
+    }
+
+    /**
+     * Returns the text from which this configuration comes.
+     *
+     * @return nothing if it has no file, or if that had other keys by the time it was read
+     */
+    public Optional<byte[]> content() {
+        return Optional.ofNullable(rawFile).filter(text -> text.hasKeysOf(this)).map(RawConfigFile::content);
     }
 
     private static Path path(String file) {
@@ -215,11 +250,15 @@ public final class ConfigFile {
      * Returns a value exactly as the container delivers it, which is how versions up to 0.2 read it.
      *
      * @param key the key
-     * @return the text, or an empty string if the key is missing
+     * @return the text, or an empty string if the key is missing and has no {@linkplain Overrides override}
      */
     public String delivered(String key) {
         Object value = properties.get(key);
-        return value == null ? "" : text(value);
+        if (value != null) {
+            return text(value);
+        }
+        Object pid = properties.get("service.pid");
+        return pid != null && source.endsWith(".cfg") ? Overrides.of(pid.toString(), key) : "";
     }
 
     /**
@@ -283,7 +322,7 @@ public final class ConfigFile {
      * @return the exception to throw
      */
     public ConfigurationException refused(String key, Object value, String allowed) {
-        return error(key, "= " + notAllowed(value, allowed, null), null);
+        return error(key, "= " + notAllowed(repaired(String.valueOf(value)), allowed, null), null);
     }
 
     /**
@@ -295,7 +334,24 @@ public final class ConfigFile {
      * @return the exception to throw
      */
     public SettingException error(String key, String problem, @Nullable Exception cause) {
-        return new SettingException(source.isEmpty() ? "" : source + ": ", key, problem, cause);
+        String inKey = invisibleCharacter(key)
+                .map(character -> ". The key contains " + character + "; type it again")
+                .orElse("");
+        return new SettingException(source.isEmpty() ? "" : source + ": ", key, problem + inKey, cause);
+    }
+
+    /**
+     * Explains an error that was found after the values had been read, such as an unknown host.
+     *
+     * @return a sentence to append if a value has an invisible character, or else an empty string
+     */
+    public String invisibleValue() {
+        return keys().stream()
+                .flatMap(key -> invisibleCharacter(repaired(delivered(key))).stream()
+                        .map(character -> ". The value of " + Printable.value(key) + " contains " + character
+                                + "; type it again"))
+                .findFirst()
+                .orElse("");
     }
 
     /**
@@ -326,7 +382,25 @@ public final class ConfigFile {
 
     static String notAllowed(Object value, String allowed, @Nullable Exception cause) {
         String detail = cause instanceof ConfigurationException ? " (" + cause.getMessage() + ")" : "";
-        return Printable.value(value) + " is not allowed; allowed: " + allowed + detail;
+        return Printable.value(value) + " is not allowed; allowed: " + allowed + detail
+                + invisibleCharacter(String.valueOf(value))
+                        .map(character -> ". The value contains " + character + "; type it again")
+                        .orElse("");
+    }
+
+    /**
+     * Finds a character that a reader takes for a space, or does not see.
+     *
+     * @param text a key or value as its author wrote it
+     * @return a phrase with the code and the name of the first one
+     */
+    public static Optional<String> invisibleCharacter(String text) {
+        return INVISIBLE
+                .matcher(text)
+                .results()
+                .findFirst()
+                .map(character -> character.group().codePointAt(0))
+                .map(code -> "the invisible character U+%04X (%s)".formatted(code, Character.getName(code)));
     }
 
     /**

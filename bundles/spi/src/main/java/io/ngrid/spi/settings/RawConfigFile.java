@@ -77,7 +77,7 @@ final class RawConfigFile {
     /** The different values that the lines of a key have, in their order. */
     List<String> values(String key) {
         return lines.getOrDefault(key, List.of()).stream()
-                .map(text -> Value.unquoted(ConfigFile.repaired(unescaped(text)).trim()))
+                .map(RawConfigFile::plain)
                 .filter(value -> !value.isEmpty())
                 .distinct()
                 .toList();
@@ -90,6 +90,17 @@ final class RawConfigFile {
                         && key.getValue().stream().map(String::trim).distinct().count() > 1)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Like {@link #repeatedKeys}, but quotes and an empty line before a value make no difference. */
+    List<String> overriddenKeys() {
+        return repeatedKeys().stream()
+                .filter(key -> !values(key).stream().allMatch(plain(texts.getOrDefault(key, ""))::equals))
+                .toList();
+    }
+
+    private static String plain(String text) {
+        return Value.unquoted(ConfigFile.repaired(unescaped(text)).trim());
     }
 
     /** The value as its author meant it, if Karaf has removed further backslashes from it; otherwise null. */
@@ -114,9 +125,13 @@ final class RawConfigFile {
     /** Whether Karaf could have derived a configuration from this text. */
     boolean yields(ConfigFile delivered) {
         ConfigFile merged = merged();
-        return merged.keys().size() == delivered.keys().size()
-                && merged.keys().stream()
-                        .allMatch(key -> delivered.has(key) && yields(merged.delivered(key), delivered.delivered(key)));
+        return hasKeysOf(delivered)
+                && merged.keys().stream().allMatch(key -> yields(merged.delivered(key), delivered.delivered(key)));
+    }
+
+    boolean hasKeysOf(ConfigFile delivered) {
+        List<String> keys = merged().keys();
+        return keys.size() == delivered.keys().size() && keys.stream().allMatch(delivered::has);
     }
 
     /** Whether Karaf could have derived a value from a text with variables. */
@@ -159,8 +174,8 @@ final class RawConfigFile {
         return ESCAPE.matcher(text).replaceAll(escape -> {
             String code = escape.group(1);
             char c = code.length() > 1 ? (char) Integer.parseInt(code.substring(1), 16) : code.charAt(0);
-            int control = "tnrf".indexOf(code);
-            return Matcher.quoteReplacement(String.valueOf(control < 0 ? c : "\t\n\r\f".charAt(control)));
+            int control = "tnrfb".indexOf(code);
+            return Matcher.quoteReplacement(String.valueOf(control < 0 ? c : "\t\n\r\f\b".charAt(control)));
         });
     }
 
@@ -168,8 +183,10 @@ final class RawConfigFile {
     static @Nullable String unreadable(String value) {
         // Tabs and line breaks may lay out a list, or precede a comment.
         if (value.replaceAll("\\s*[,;#]\\s*", "").chars().anyMatch(Character::isISOControl)) {
-            return Printable.value(value)
-                    + " is not allowed: it contains unprintable characters; save the file in UTF-8";
+            return Printable.value(value) + " is not allowed: it contains unprintable characters; "
+                    + (value.chars().anyMatch(c -> "\t\n\r\f\b".indexOf(c) >= 0)
+                            ? "if they come from single backslashes, write / or \\\\ instead"
+                            : "save the file in UTF-8");
         }
         Matcher variable = VARIABLE.matcher(value);
         return variable.find() ? withoutValue(value, variable.group()) : null;

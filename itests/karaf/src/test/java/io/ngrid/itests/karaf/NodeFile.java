@@ -37,9 +37,11 @@ final class NodeFile implements AutoCloseable {
 
     /** Changes or adds keys, and waits until the container has applied them. */
     void edit(Map<String, String> changes) throws IOException {
-        StringBuilder text = new StringBuilder(original);
+        StringBuilder text = new StringBuilder();
+        original.lines()
+                .filter(line -> !changes.containsKey(line.split("=", 2)[0].strip()))
+                .forEach(line -> text.append(line).append('\n'));
         changes.forEach(
-                // the last value of a key takes precedence
                 (key, value) -> text.append(key).append(" = ").append(value).append('\n'));
         write(text.toString());
     }
@@ -51,7 +53,7 @@ final class NodeFile implements AutoCloseable {
     }
 
     /**
-     * After each update, Karaf writes the configuration back to its file, which would overwrite a concurrent edit. This
+     * After each update, a stock Karaf writes the configuration back to its file, which would overwrite a concurrent edit. This
      * method therefore waits for that write.
      */
     private void write(String text) throws IOException {

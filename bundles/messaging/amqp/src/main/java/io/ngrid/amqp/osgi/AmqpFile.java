@@ -2,6 +2,7 @@ package io.ngrid.amqp.osgi;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Authenticator;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
 import java.util.HashMap;
@@ -37,10 +38,14 @@ record AmqpFile(
         Map<String, String> settings = new HashMap<>();
         properties.forEach((key, value) -> settings.put(key, ConfigFile.text(value)));
         settings.keySet().removeIf(key -> key.matches("(?i)\\W*realm")); // it may follow a byte order mark
-        AmqpConfig config = AmqpConfig.builder()
-                .settings(settings)
-                .authenticator(new JaasAuthenticator(realm))
-                .build();
+        AmqpConfig.Builder builder =
+                AmqpConfig.builder().settings(settings).authenticator(new JaasAuthenticator(realm));
+        AmqpConfig config;
+        try {
+            config = builder.build();
+        } catch (ConfigurationException e) {
+            throw new ConfigurationException(e.getMessage() + file.invisibleValue(), e);
+        }
 
         Map<String, String> needingRestart = new HashMap<>(Map.of("realm", realm));
         for (String spelled : file.otherKeys()) {

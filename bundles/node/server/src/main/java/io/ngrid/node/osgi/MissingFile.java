@@ -12,9 +12,10 @@ final class MissingFile {
 
     static String reason(@Nullable KarafPaths karaf) {
         Path file = karaf == null ? Path.of("etc", NAME) : karaf.etc().resolve(NAME);
+        Path copy = LastGoodFile.copyOf(file);
         return Files.exists(file)
                 ? file
                         + ": Karaf cannot read it. Look for a single backslash before a u, as in D:\\users; use / instead"
-                : "it has no configuration; restore " + file;
+                : "it has no configuration; restore " + file + (Files.exists(copy) ? " from " + copy : "");
     }
 }

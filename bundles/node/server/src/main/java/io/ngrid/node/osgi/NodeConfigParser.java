@@ -38,7 +38,7 @@ final class NodeConfigParser {
             NGridNodes.check(settings);
             return settings;
         } catch (ConfigurationException e) {
-            throw new ConfigurationException(file.source() + ": " + e.getMessage(), e);
+            throw new ConfigurationException(file.source() + ": " + e.getMessage() + file.invisibleValue(), e);
         }
     }
 

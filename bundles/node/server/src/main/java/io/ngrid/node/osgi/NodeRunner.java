@@ -105,15 +105,29 @@ public final class NodeRunner {
     private void tryStart(ConfigFile file) {
         try {
             NGridConfig config = NodeConfigParser.parse(file);
-            identity.check(file, config);
+            checkLosses(file, () -> identity.check(file, config));
             running = start(config, file.source());
         } catch (ConfigurationException e) {
             fail(file, e);
             return;
         }
         scheduler.reset();
+        new LastGoodFile(file).save();
         refused.accept(NodeComponent.PID);
         warnAboutDataDirectory(running, file);
+    }
+
+    /** An operator who has deleted the identity starts another node on purpose, so the previous settings no longer count. */
+    private void checkLosses(ConfigFile file, Runnable firstCheck) {
+        LastGoodFile lastGood = new LastGoodFile(file);
+        try {
+            firstCheck.run();
+        } catch (ConfigurationException e) {
+            throw new ConfigurationException(e.getMessage() + lastGood.hint(), e);
+        }
+        if (identity.exists()) {
+            lastGood.check();
+        }
     }
 
     /** Logs each distinct failure once, however often the start is retried. */
@@ -143,19 +157,24 @@ public final class NodeRunner {
             refuse(e.getMessage() + "; the node keeps its current settings");
             return;
         }
-        if (config.equals(current.config())) {
-            refused.accept(NodeComponent.PID);
-            return;
-        }
+        boolean changed = !config.equals(current.config());
         try {
-            file.refuseIfEmpty();
-            identity.check(file, config);
-        } catch (ConfigurationException e) { // retried, because the operator may delete the remembered identity
+            checkLosses(file, () -> {
+                file.refuseIfEmpty();
+                if (changed) {
+                    identity.check(file, config);
+                }
+            });
+        } catch (ConfigurationException e) { // retried, because the operator may delete the identity or the copy
             fail(file, new ConfigurationException(e.getMessage() + "; the node keeps its current settings", e));
             return;
         }
         scheduler.reset();
         refused.accept(NodeComponent.PID);
+        if (!changed) {
+            new LastGoodFile(file).save();
+            return;
+        }
         String source = file.source();
         LOG.warn(
                 "{} changed: node {} restarts, because no setting can change while it runs",
@@ -164,6 +183,7 @@ public final class NodeRunner {
         close();
         try {
             running = start(config, source);
+            new LastGoodFile(file).save();
             warnAboutDataDirectory(running, file);
             return;
         } catch (ConfigurationException e) {
@@ -235,9 +255,9 @@ public final class NodeRunner {
                                 || ((NodeView) current.node()).status().voters().size() > 1));
     }
 
-    /** See {@link RememberedIdentity#check(ConfigFile, NGridConfig, boolean)}. */
+    /** See {@link RememberedIdentity#check(ConfigFile, NGridConfig, boolean)} and {@link LastGoodFile#check}. */
     void checkIdentity(ConfigFile file, NGridConfig config, boolean needsData) {
-        identity.check(file, config, needsData);
+        checkLosses(file, () -> identity.check(file, config, needsData));
     }
 
     /** Stops the node unless it runs with these settings, and returns whether it must be started. */

@@ -168,6 +168,10 @@ final class RememberedIdentity {
                         .equals(previousDirectory(known).normalize());
     }
 
+    boolean exists() {
+        return Files.exists(file);
+    }
+
     /** Whether the node has been in its current cluster together with peers. */
     synchronized boolean hasPeers() throws IOException {
         return read().containsKey(PEERS);

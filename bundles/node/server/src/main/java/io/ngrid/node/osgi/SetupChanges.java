@@ -1,5 +1,6 @@
 package io.ngrid.node.osgi;
 
+import io.ngrid.spi.settings.ConfigLines;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.StorageFactory;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Changes the files of a container for a setup file, and can revert the changes in reverse order. Not thread-safe. */
 final class SetupChanges {
@@ -77,7 +76,7 @@ final class SetupChanges {
         }
         String after = before;
         for (Map.Entry<String, String> value : values.entrySet()) {
-            after = withValue(after, value.getKey(), value.getValue());
+            after = ConfigLines.withValue(after, value.getKey(), value.getValue());
         }
         if (after.equals(before)) {
             return () -> {};
@@ -92,18 +91,6 @@ final class SetupChanges {
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.SYNC);
         return () -> Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Keys are case-insensitive, may be repeated, and their values may continue on further lines. */
-    static String withValue(String text, String key, String value) {
-        String line = (key + " = " + value).strip();
-        Matcher existing = Pattern.compile(
-                        "(?im)^(?<!\\\\\\n|\\\\\\r\\n)[ \\t]*" + Pattern.quote(key) + "(?![^\\s=:])(?:.*\\\\\\R)*+.*")
-                .matcher(text);
-        if (existing.find()) {
-            return existing.replaceAll(Matcher.quoteReplacement(line));
-        }
-        return text + (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + line + "\n";
     }
 
     /**

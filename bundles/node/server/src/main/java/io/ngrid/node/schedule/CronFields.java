@@ -30,7 +30,8 @@ public record CronFields(
         IntUnaryOperator years,
         boolean interval) {
     /** The parser for settings that have no dialect. */
-    public static final Value<CronFields> VALUE = value(Dialect.UNIX);
+    public static final Value<CronFields> VALUE =
+            new Value<>(value(Dialect.UNIX).allowed(), CronParser::parseUnixOnly);
 
     static Value<CronFields> value(Dialect dialect) {
         String allowed = switch (dialect) {

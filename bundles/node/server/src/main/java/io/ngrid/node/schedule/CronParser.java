@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 /** Reads a cron expression in a given dialect. It never infers the dialect, because the same text selects other days in each. */
 final class CronParser {
     private static final int MAX_LENGTH = 500;
+    private static final String ZONE_PREFIX = "(CRON_)?TZ=.*";
     private static final Map<String, String> MACROS = Map.of(
             "@hourly", "0 * * * *",
             "@daily", "0 0 * * *",
@@ -50,6 +51,26 @@ final class CronParser {
         return parse(text, dialect, split(text, dialect), dialect);
     }
 
+    /** Like {@link #parse}, for a setting that has no dialect. */
+    static CronFields parseUnixOnly(String expression) {
+        String text = expression.strip().toUpperCase(Locale.ROOT).replaceAll("\\s+", " ");
+        int count = text.split(" ", -1).length;
+        if (count <= 5 || text.startsWith("@")) {
+            return parse(expression, Dialect.UNIX);
+        }
+        String advice;
+        if (text.matches(ZONE_PREFIX)) {
+            advice = "Remove the time zone, which has its own key";
+        } else if (count > 7 || !CRON_FIELDS.matcher(text).matches()) {
+            advice = "If it comes from a crontab, remove the user and the command";
+        } else {
+            advice = "If it comes from Quartz or Spring, remove the first field, which has the seconds"
+                    + (count == 7 ? ", and the year" : "")
+                    + ". Write * instead of ?, and the days of the week as names";
+        }
+        throw new ConfigurationException("it has " + count + " fields. " + advice);
+    }
+
     /** Returns seven fields, from the second to the year. */
     private static String[] split(String text, Dialect dialect) {
         int count = text.split(" ", -1).length;
@@ -66,7 +87,7 @@ final class CronParser {
     }
 
     private static String advice(String text, int count) {
-        if (text.matches("(CRON_)?TZ=.*")) {
+        if (text.matches(ZONE_PREFIX)) {
             return ". Remove the time zone, and set it as the zone of the schedule";
         } else if (count > 7 || !CRON_FIELDS.matcher(text).matches()) {
             return ". If it comes from a crontab, remove the user and the command";

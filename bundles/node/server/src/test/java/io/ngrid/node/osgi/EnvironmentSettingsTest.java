@@ -58,6 +58,17 @@ class EnvironmentSettingsTest {
         assertThat(MergedDeclarations.in(file)).isEmpty();
     }
 
+    @Test
+    void aVariableReplacesTheLinesOfItsKey() throws IOException {
+        Path file = Files.writeString(
+                etc.resolve("io.ngrid.node.cfg"), "# M\u00FCller\nData.Directory = /\u00C5s\nheartbeat = 1s\n");
+
+        new EnvironmentSettings(etc).apply("NGRID_DATA_DIRECTORY", "/citt\u00E0");
+
+        assertThat(Files.readString(file).strip())
+                .isEqualTo("# M\u00FCller\ndata.directory = /citt\u00E0\nheartbeat = 1s");
+    }
+
     private String error(String name, Consumer<ConfigFile> parser, String variables) throws IOException {
         EnvironmentSettings settings = new EnvironmentSettings(etc);
         for (String variable : variables.split(" ", -1)) {

@@ -200,4 +200,17 @@ class NodeConfigParserTest {
     void allowsNonLoopbackAddressWhenInsecure() {
         assertThat(parse("host", "0.0.0.0", "insecure", "true").host()).isEqualTo("0.0.0.0");
     }
+
+    @Test
+    void karafsOverridesApplyToKeysWithoutALine() {
+        ConfigFile file = new ConfigFile(
+                Map.of("service.pid", NodeComponent.PID, "felix.fileinstall.filename", "file:" + FILE, "port", "7401"));
+        Map<String, String> overrides = Map.of("io.ngrid.node.node.id", "node-${ngrid.test.id}", "ngrid.test.id", "7");
+        overrides.forEach(System::setProperty);
+        try {
+            assertThat(NodeConfigParser.parse(file).nodeId().value()).isEqualTo("node-7");
+        } finally {
+            overrides.keySet().forEach(System::clearProperty);
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.ngrid.node.osgi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.spi.settings.ConfigLines;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,7 +19,7 @@ class SetupChangesTest {
                 "promote = a, \\|  peers|; promote = a, \\|  peers|peers = new|"
             })
     void replacesEveryValueOfAKeyAndNothingElse(String before, String after) {
-        assertThat(SetupChanges.withValue(before.replace('|', '\n'), "peers", "new"))
+        assertThat(ConfigLines.withValue(before.replace('|', '\n'), "peers", "new"))
                 .isEqualTo(after.replace('|', '\n'));
     }
 }

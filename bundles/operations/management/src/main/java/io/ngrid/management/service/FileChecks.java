@@ -20,7 +20,6 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class FileChecks {
     private static final Pattern PATTERN_KEY = Pattern.compile("(?i)role\\..*|roles|pattern|filter");
 
-    /** Spaces other than the ordinary one, and characters without a width. Text that is copied from a web page often has them. */
-    private static final Pattern INVISIBLE =
-            Pattern.compile("[\\p{Z}\\u00AD\\u200B\\u200E\\u200F\\u2060\\uFEFF&&[^ ]]");
+    /** These accept any text, so their readers cannot refuse an invisible character. */
+    private static final Pattern PATH_KEY =
+            Pattern.compile("(?i).*\\.directory|tls\\.(certificate|key|trusted|password\\.file)");
 
     private record Doubt(String text, String advice) {}
 
@@ -93,8 +92,14 @@ final class FileChecks {
         Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(file)) {
             properties.load(in);
-        } catch (IllegalArgumentException | NoSuchFileException e) {
-            return; // deleted meanwhile, or a malformed escape, which the owner of the file reports
+        } catch (NoSuchFileException e) {
+            return; // deleted meanwhile
+        } catch (IllegalArgumentException e) {
+            result.refusals()
+                    .add(Printable.message(file.getFileName()
+                            + " has a single backslash before a u, as in D:\\users; write / or \\\\ instead."
+                            + " Karaf applies no change to this file until then"));
+            return;
         }
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String key : new TreeSet<>(properties.stringPropertyNames())) {
@@ -108,26 +113,40 @@ final class FileChecks {
         }
         if (!properties.isEmpty()) { // an empty file may be in the middle of a rewrite, and reading it again would wait
             MergedDeclarations.in(file)
-                    .ifPresent(
-                            problem -> result.doubts()
-                                    .add(
-                                            new Doubt(
-                                                    problem,
-                                                    "Give each declaration a new file. Then delete this file, and after it any copy of its original text. Until then, it creates nothing.")));
+                    .map(
+                            problem -> new Doubt(
+                                    problem,
+                                    "Give each declaration a new file. Then delete this file, and after it any copy of its original text. Until then, it creates nothing."))
+                    .or(() -> overriddenKeys(file))
+                    .ifPresent(result.doubts()::add);
         }
+    }
+
+    private static Optional<Doubt> overriddenKeys(Path file) {
+        List<String> keys = new ArrayList<>(ConfigFile.overriddenKeys(file));
+        if (file.toString().endsWith("-default.cfg")) {
+            keys.removeIf("name"::equalsIgnoreCase); // a second name renames the sample
+        }
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Doubt(
+                        Printable.message(file.getFileName() + " has different values for " + String.join(" and ", keys)
+                                + ", and only the last line of a key applies"),
+                        "Keep one line for each key."));
     }
 
     private static Optional<Doubt> invisibleCharacter(Path file, String rawKey, String value) {
         String key = ConfigFile.repaired(rawKey).replace("\uFEFF", "");
-        Matcher character = INVISIBLE.matcher(key + ConfigFile.repaired(value));
-        if (!PATTERN_KEY.matcher(key).matches() || !character.find()) {
+        boolean isPath = PATH_KEY.matcher(key).matches();
+        if (!isPath && !PATTERN_KEY.matcher(key).matches()) {
             return Optional.empty();
         }
-        int code = character.group().codePointAt(0);
-        return Optional.of(new Doubt(
-                Printable.message(
-                        "%s: the line %s contains the invisible character U+%04X (%s), so it matches only names with that character"
-                                .formatted(file.getFileName(), key, code, Character.getName(code))),
-                "Type the line again, with ordinary spaces."));
+        return ConfigFile.invisibleCharacter(key + ConfigFile.repaired(value))
+                .map(character -> new Doubt(
+                        Printable.message(file.getFileName() + ": the line " + key + " contains " + character
+                                + (isPath
+                                        ? ", which is a part of the path"
+                                        : ", so it matches only names with that character")),
+                        "Type the line again, with ordinary spaces."));
     }
 }

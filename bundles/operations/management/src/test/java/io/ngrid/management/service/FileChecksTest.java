@@ -27,6 +27,7 @@ class FileChecksTest {
     @CsvSource({
         "io.ngrid.amqp.cfg,role.shop.send,UTF-8",
         "io.ngrid.policy-a.cfg,pattern,ISO-8859-1",
+        "io.ngrid.node.cfg,backup.directory,UTF-8",
         "io.ngrid.queue-a.cfg,Filter,UTF-8"
     })
     void reportsANoBreakSpaceInAPatternUntilItIsRemoved(String name, String key, Charset charset, @TempDir Path etc)
@@ -56,11 +57,38 @@ class FileChecksTest {
         "queue-a,name=|name=b,0",
         "queue-default,name=default|name=b,0",
         "queue-a,name=default|name=b,1",
-        "jms,name=a|name=b,0"
+        "jms,name=a|name=a,0"
     })
     void reportsSeveralDeclarations(String file, String lines, int findings, @TempDir Path etc) throws IOException {
         Files.writeString(etc.resolve("io.ngrid." + file + ".cfg"), lines.replace("|", "\r\n"));
         assertThat(checked(etc).findings("node-1")).hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node,backup.cron = @daily|port = 1|backup.cron =,backup.cron",
+        "node,port = 1|backup.zone = CET|backup.zone: UTC|port = 2,backup.zone and port",
+        "amqp,role.shop.send = a|role.shop.send = b,role.shop.send",
+        "jms,name=a|name=b,name",
+        "queue-default,name=default|capacity=1|name=a|capacity=2,capacity",
+        "node,peers =|peers = a:1,",
+        "node,port = 1|port = \"1\"|# port = 2,"
+    })
+    void reportsAKeyWithTwoValues(String file, String lines, String keys, @TempDir Path etc) throws IOException {
+        Files.writeString(etc.resolve("io.ngrid." + file + ".cfg"), lines.replace('|', '\n'));
+
+        assertThat(checked(etc).findings("node-1"))
+                .hasSize(keys == null ? 0 : 1)
+                .allSatisfy(finding -> assertThat(finding)
+                        .asString()
+                        .contains("file-ambiguous", "different values for " + keys + ","));
+    }
+
+    @Test
+    void reportsAWindowsPathThatKarafCannotRead(@TempDir Path etc) throws IOException {
+        Files.writeString(etc.resolve("io.ngrid.node.cfg"), "backup.directory = D:\\users\\backups\n");
+
+        assertThat(checked(etc).refusals()).singleElement().asString().contains("io.ngrid.node.cfg", "backslash");
     }
 
     private static FileChecks checked(Path etc) {
