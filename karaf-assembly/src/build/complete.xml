@@ -16,7 +16,21 @@
                    replace="\1\2${pax.logging.version}\2\1-${pax.logging.version}.jar">
       <fileset dir="${home}/bin" includes="instance*,shell*"/>
     </replaceregexp>
-    <chmod dir="${home}/bin" includes="client,instance,shell" perm="755"/>
+
+    <!--
+      File Install would truncate and rewrite a file after each update. A config command that reads the file at that moment erases its keys.
+      Those commands write the file themselves. The line is not in custom.properties, which operators replace with their own.
+    -->
+    <replace file="${home}/etc/config.properties" token="felix.fileinstall.enableConfigSave = true"
+             value="felix.fileinstall.enableConfigSave = false" failOnNoReplacements="true"/>
+
+    <!-- These scripts start a JVM with the options in bin/setenv, which are meant for the node. -->
+    <concat destfile="${home}/bin/inc" append="true">
+      <fileset file="${module}/src/build/tool-options.sh"/>
+    </concat>
+    <replace dir="${home}/bin" includes="client,instance,karaf,shell" token="&#10;main &quot;$@&quot;"
+             value="&#10;setupToolOptions &quot;$@&quot;&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
+    <chmod dir="${home}/bin" includes="client,instance,karaf,shell" perm="755"/>
 
     <!-- The pager and the terminal settings of Karaf's login script need the role admin. Other users keep the defaults. -->
     <replace file="${home}/etc/shell.init.script" token="*:help $args | more" value="*:help $args" failOnNoReplacements="true"/>

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The distribution, unpacked and started with its scripts as an operator would. */
 @Tag("manual")
@@ -144,6 +146,50 @@ class DistributionIT {
                 .doesNotContain("Reading");
         assertThat(script("ngrid-restore", backup.toString())).contains("${env:NGRID_UNSET} has no value", "FAILED");
         assertThat(script("ngrid-export", data.toString())).contains("kept");
+    }
+
+    @Test
+    void configCommandsKeepTheNodesFile() throws IOException {
+        karaf = karafs.unpacked();
+        Path file = karaf.base().resolve("etc/io.ngrid.node.cfg");
+        List<String> lines = Files.readAllLines(file);
+        karaf.start();
+        awaitShell("ngrid:queue-offer default kept", "offered");
+
+        KarafNodes.shell(
+                karaf,
+                "config:property-get -p io.ngrid.node cluster; ".repeat(100)
+                        + "config:property-set -p io.ngrid.node backup.keep 3; config:property-set -p io.ngrid.node backup.zone CET");
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(file.resolveSibling("io.ngrid.node.cfg.last-good"))
+                        .content()
+                        .contains("backup.keep = 3", "backup.zone = CET"));
+        assertThat(Files.readAllLines(file)).containsAll(lines);
+    }
+
+    /** The JDK's debug agent stands for any agent with a port. */
+    @ParameterizedTest
+    @ValueSource(strings = {"EXTRA_JAVA_OPTS", "JAVA_TOOL_OPTIONS"})
+    void scriptsWorkWithAnAgentInSetenv(String variable) throws IOException {
+        karaf = karafs.unpacked();
+        Files.writeString(karaf.base().resolve("bin/setenv"), """
+                export EXTRA_JAVA_OPTS='-Xms128m -Xmx192m -XX:+UseParallelGC -XX:TieredStopAtLevel=1'
+                export %1$s="$%1$s -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:%2$d"
+                """.formatted(variable, Ports.free(1)[0]));
+        karaf.start();
+        awaitShell("ngrid:check --ready", "catchup complete");
+
+        for (String line : List.of(
+                "ngrid-check --ready|catchup complete",
+                "status|Running",
+                "client ngrid:queue-list|default",
+                "ngrid-verify|Reading")) {
+            String[] parts = line.split("\\|", 2);
+            ProcessBuilder script = new ProcessBuilder("sh", "-c", "bin/" + parts[0]);
+            script.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
+            assertThat(KarafNodes.run(script.directory(karaf.base().toFile()))).contains(parts[1]);
+        }
     }
 
     @Test

@@ -125,7 +125,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     }
 
     /**
-     * Edits a file of a running Karaf. Karaf writes each configuration back to its file after reading it, and would
+     * Edits a file of a running Karaf. A stock Karaf writes each configuration back to its file after reading it, and would
      * overwrite an edit made in between. This method therefore waits until those writes are complete.
      */
     static void reconfigure(KarafInstance instance, String file, Map<String, String> values) throws IOException {
@@ -133,7 +133,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         instance.edit(file, values);
     }
 
-    /** Waits until Karaf has read all changed files, and has written them back. */
+    /** Waits until Karaf has read all changed files, and has written them back if it does that. */
     static void awaitWriteBacks(KarafInstance instance) throws IOException {
         // Files of one scan are read in any order, so only the second marker is certain to follow all earlier changes.
         awaitWriteBack(instance);
@@ -146,6 +146,13 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         Path draft = Files.writeString(Files.createTempFile(instance.base(), "marker", ".cfg"), "key = value\n");
         Path marker = instance.base().resolve("etc").resolve(draft.getFileName());
         Files.move(Files.setLastModifiedTime(draft, unwritten), marker);
+        if (Files.readString(instance.base().resolve("etc/config.properties")).contains("enableConfigSave = false")) {
+            String pid = marker.getFileName().toString().replace(".cfg", "");
+            await(instance.nodeId() + " has read " + marker)
+                    .until(() -> shell(instance, "config:list '(service.pid=" + pid + ")'")
+                            .contains("key = value"));
+            return;
+        }
         await(instance.nodeId() + " has written back " + marker)
                 .until(() -> !Files.getLastModifiedTime(marker).equals(unwritten));
     }
