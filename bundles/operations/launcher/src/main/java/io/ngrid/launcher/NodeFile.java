@@ -93,6 +93,9 @@ record NodeFile(Container container, Jars jars) {
         if (value.contains("$")) {
             return unknown(key, container.home() + " is not a Karaf installation; set KARAF_HOME");
         }
+        if (key.equals("node.id") && value.isEmpty() && Files.exists(container.nodeFile())) {
+            return Optional.of("node-1"); // the shipped file has the default only in a comment
+        }
         return Optional.of(key.equals("data.directory") ? dataDirectory(value).toString() : value);
     }
 

@@ -80,6 +80,13 @@ class ContainerLayoutsTest {
                 .isEqualTo(expected == null ? null : base.resolve(expected).toString());
     }
 
+    @Test
+    void aFileWithoutAnIdHasTheDefaultOne() throws Exception {
+        write("etc/io.ngrid.node.cfg", "# node.id = node-1\n");
+
+        assertThat(new NodeFile(container(), jars()).setting("node.id")).hasValue("node-1");
+    }
+
     private Container container() throws IOException {
         return Container.of(base.resolve("bin"), Map.of());
     }
