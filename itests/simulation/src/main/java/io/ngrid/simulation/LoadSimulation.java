@@ -102,29 +102,26 @@ final class LoadSimulation {
 
         if (plan.disturbance() != LoadPlan.Disturbance.NONE) {
             disturb();
-            boolean caughtUp = recover(epoch);
+            recover(epoch);
             // One election replaces the leader, and a second one can return leadership to the highest ID.
             require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
-            checkSteadyLoad("after the fault", controlAfterFault(control, caughtUp), epoch(), longLeases);
+            checkSteadyLoad("after the fault", controlAfterFault(control), epoch(), longLeases);
         }
     }
 
     /**
      * A broken link turns the leader's caller into a follower's. With one element at a time, it then also waits for the copy to the
-     * leader, even if it limits itself. A stranded voter that is still catching up takes up to one more copy's share of the port.
+     * leader, even if it limits itself.
      */
-    private long controlAfterFault(long control, boolean caughtUp) {
+    private long controlAfterFault(long control) {
         boolean forwards = plan.disturbance() == LoadPlan.Disturbance.ONE_LINK_BREAKS && plan.callingNodes() == 0;
-        return !caughtUp || (forwards && CONTROL_BYTES / plan.elementBytes() < 2)
+        return forwards && CONTROL_BYTES / plan.elementBytes() < 2
                 ? control * (plan.nodes() - 1) / plan.nodes()
                 : control;
     }
 
-    /**
-     * After an election, the resent calls take up to one timeout, and those that wait for them can still time out. Returns false if a stranded
-     * voter is still behind.
-     */
-    private boolean recover(long epochBefore) {
+    /** After an election, the resent calls take up to one timeout, and those that wait for them can still time out. */
+    private void recover(long epochBefore) {
         long end = cluster.time().now() + recoveryNanos();
         long settled = end;
         for (long epoch = epochBefore; cluster.time().now() < end; epoch = epoch()) {
@@ -135,18 +132,8 @@ final class LoadSimulation {
         }
         cluster.time().runFor(Math.max(0, settled - end));
         if (plan.disturbance() == LoadPlan.Disturbance.ONE_LINK_BREAKS) {
-            // Writes share the leader's port with the backlog of the voter that was stranded [R7].
-            boolean caughtUp = cluster.time()
-                    .tryRunUntil(
-                            () -> Objects.requireNonNull(cluster.node(1).status())
-                                            .log()
-                                            .lagEntries()
-                                    == 0,
-                            recoveryNanos());
-            require(caughtUp || plan.factor() >= 1, "[R7]", "the stranded voter stays behind below the capacity");
-            return caughtUp;
+            awaitCatchUp(cluster.node(1), recoveryNanos());
         }
-        return true;
     }
 
     /** The buffers must drain before a fault is noticed, and the calls in flight are sent again. */
@@ -284,14 +271,20 @@ final class LoadSimulation {
         long downtime = Math.max(10 * SECOND, 12 * plan.transferNanos(plan.elementBytes()));
         cluster.time().runFor(downtime);
         voter.start();
-        long end = cluster.time().now() + 15 * downtime + recoveryNanos();
+        awaitCatchUp(voter, downtime);
+    }
+
+    /** Then waits for the end of the last period in which writes are slowed, and for the calls that it may have delayed too long [R7]. */
+    private void awaitCatchUp(SimulatedNode voter, long absenceNanos) {
+        long end = cluster.time().now() + 15 * absenceNanos + recoveryNanos();
         long committed;
         do {
-            require(cluster.time().now() < end, "[R7]", "the restarted voter stays behind");
+            require(cluster.time().now() < end, "[R7]", voter + " stays behind");
             committed = status(cluster.node(2)).log().commitIndex();
             cluster.time().runFor(SECOND + 3 * plan.transferNanos(plan.elementBytes()));
             cluster.trace().note("catch-up: voter=" + status(voter).log().lastIndex() + " committed=" + committed);
         } while (status(voter).log().lastIndex() < committed);
+        cluster.time().runFor(10 * ELECTION_TIMEOUT + plan.operationTimeoutNanos());
     }
 
     /** The learner gets a tenth of the writes' speed. The voters must not keep the log for it [C1]. */

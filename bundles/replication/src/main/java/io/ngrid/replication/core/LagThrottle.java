@@ -65,9 +65,8 @@ final class LagThrottle {
      * @param backlogBytes see {@link CatchUpThrottle#observe}
      */
     void observe(long bytes, long backlogBytes, long nowNanos) {
-        if (diskDegraded || bound == ReplicationOptions.UNLIMITED_LAG_BYTES) {
-            catchUp.reset();
-        } else {
+        // Large writes during a catch-up can make a disk report itself as slow, so only the measured speed counts here.
+        if (bound != ReplicationOptions.UNLIMITED_LAG_BYTES) {
             // At the bound, its speed cannot be compared with that of the writes.
             if (returning && state == State.THROTTLED && bytes < bound) {
                 catchUp.throttle(bytes, nowNanos);
