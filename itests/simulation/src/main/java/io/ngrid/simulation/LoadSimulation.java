@@ -267,11 +267,15 @@ final class LoadSimulation {
     private void restartVoter(SimulatedNode voter) {
         voter.crash(Loss.NONE);
         healthy.remove(voter);
-        callers.stream().filter(caller -> caller.node == voter).forEach(caller -> caller.moveTo(cluster.node(2)));
+        List<LoadCaller> moved =
+                callers.stream().filter(caller -> caller.node == voter).toList();
+        moved.forEach(caller -> caller.moveTo(cluster.node(2)));
         long downtime = Math.max(10 * SECOND, 12 * plan.transferNanos(plan.elementBytes()));
         cluster.time().runFor(downtime);
         voter.start();
         awaitCatchUp(voter, downtime);
+        moved.forEach(caller -> caller.moveTo(voter));
+        cluster.time().runFor(2 * plan.operationTimeoutNanos());
     }
 
     /** Then waits for the end of the last period in which writes are slowed, and for the calls that it may have delayed too long [R7]. */

@@ -7,11 +7,14 @@ package io.ngrid.replication.core;
  * <p>The speeds can only be compared while writes are not slowed, so each period of throttling is followed by a measurement.
  */
 final class CatchUpThrottle {
-    /** A measurement needs this many acknowledgements, so that one more or less does not decide it. */
+    /** A measurement covers this multiple of its largest acknowledgement, so that one more or less does not decide it. */
     private static final int MIN_ACKS = 8;
 
     /** The voter is as fast as the writes if its backlog changes by at most this fraction of what it acknowledges. */
     private static final int TOLERANCE_DIVISOR = 8;
+
+    /** The length of a period of throttling, as a multiple of the last measurement. */
+    private static final int THROTTLED_MEASUREMENTS = 5;
 
     private final long timeoutNanos;
     private State state = State.IDLE;
@@ -19,8 +22,11 @@ final class CatchUpThrottle {
     private long startBacklog;
     private long ackedBytes;
     private int acks;
+    private long largestAckBytes;
     private long lastAckNanos;
     private long limit;
+
+    private long measuredNanos;
 
     /** The average time between acknowledgements in the last measurement. */
     private long ackIntervalNanos;
@@ -31,6 +37,7 @@ final class CatchUpThrottle {
     /** @param timeoutNanos the timeout of {@link LagThrottle}, from which the periods derive */
     CatchUpThrottle(long timeoutNanos) {
         this.timeoutNanos = timeoutNanos;
+        this.measuredNanos = minMeasuredNanos();
     }
 
     /** Begins a period in which the allowed lag shrinks from its current value. */
@@ -48,6 +55,7 @@ final class CatchUpThrottle {
     void onAcked(long bytes, long nowNanos) {
         ackedBytes += bytes;
         acks++;
+        largestAckBytes = Math.max(largestAckBytes, bytes);
         lastAckNanos = nowNanos;
         limit -= bytes / 3;
     }
@@ -64,8 +72,9 @@ final class CatchUpThrottle {
             state = State.IDLE;
         } else if (state == State.IDLE || nowNanos >= deadlineNanos()) {
             measure(backlogBytes, nowNanos);
-        } else if (state == State.MEASURING && acks >= MIN_ACKS && nowNanos - startNanos >= 2 * timeoutNanos / 5) {
-            ackIntervalNanos = (nowNanos - startNanos) / acks;
+        } else if (state == State.MEASURING && isMeasured(nowNanos)) {
+            measuredNanos = nowNanos - startNanos;
+            ackIntervalNanos = measuredNanos / acks;
             boolean behind = backlogBytes > ackedBytes / 4;
             if (behind && !reachedBound && Math.abs(backlogBytes - startBacklog) <= ackedBytes / TOLERANCE_DIVISOR) {
                 throttle(lagBytes, nowNanos);
@@ -75,12 +84,21 @@ final class CatchUpThrottle {
         }
     }
 
+    private boolean isMeasured(long nowNanos) {
+        return acks > 0 && ackedBytes >= MIN_ACKS * largestAckBytes && nowNanos - startNanos >= minMeasuredNanos();
+    }
+
+    private long minMeasuredNanos() {
+        return 2 * timeoutNanos / 5;
+    }
+
     private void measure(long backlogBytes, long nowNanos) {
         state = State.MEASURING;
         startNanos = nowNanos;
         startBacklog = backlogBytes;
         ackedBytes = 0;
         acks = 0;
+        largestAckBytes = 0;
         reachedBound = false;
     }
 
@@ -88,7 +106,8 @@ final class CatchUpThrottle {
     long deadlineNanos() {
         return isThrottling()
                 ? Math.min(
-                        startNanos + 2 * timeoutNanos, lastAckNanos + Math.max(timeoutNanos / 5, 3 * ackIntervalNanos))
+                        startNanos + THROTTLED_MEASUREMENTS * measuredNanos,
+                        lastAckNanos + Math.max(timeoutNanos / 5, 3 * ackIntervalNanos))
                 : Long.MAX_VALUE;
     }
 

@@ -377,17 +377,30 @@ public final class LeaderRequests {
         if (ready && !gate.isHolding()) {
             closeExpiredSessions(now);
         }
-        for (ProposalGate.Queued queued : gate.removeExpired()) {
-            limiter.release(queued.request());
-            List<NodeId> lagging = log.laggingVoters();
-            String message = admission.isWindowFull(state)
-                    ? "memory is low, so writes are waiting until earlier ones are applied"
-                    : "writes are waiting for " + (lagging.isEmpty() ? "a voter" : lagging)
-                            + " to catch up with the leader";
-            reject(queued.from(), queued.request(), new Rejection(RejectReason.OVERLOADED, message));
+        if (gate.isOverdue()) {
+            rejectQueued();
         }
         reads.expire(now);
         wakes.dispatch(state, now);
+    }
+
+    /**
+     * Requests stay queued while writes are only slowed for a voter's catch-up [R7]. That always makes progress, and after a rejection,
+     * large writes could keep overtaking a renewal.
+     */
+    private void rejectQueued() {
+        List<NodeId> lagging = log.laggingVoters();
+        boolean lowMemory = admission.isWindowFull(state);
+        if (lagging.isEmpty() && !lowMemory) {
+            return;
+        }
+        String message = lowMemory
+                ? "memory is low, so writes are waiting until earlier ones are applied"
+                : "writes are waiting for " + lagging + " to catch up with the leader";
+        for (ProposalGate.Queued queued : gate.removeAll()) {
+            limiter.release(queued.request());
+            reject(queued.from(), queued.request(), new Rejection(RejectReason.OVERLOADED, message));
+        }
     }
 
     /** Proposes a command of the leader itself, unless a transfer holds the writes. */

@@ -97,10 +97,10 @@ final class ProposalGate {
         releasing = false;
     }
 
-    /** If the first request has timed out, removes and returns all of them, so that none overtakes another. */
-    List<Queued> removeExpired() {
+    /** Whether the first request has waited too long. All must then be rejected together, so that none overtakes another. */
+    boolean isOverdue() {
         Queued first = queue.peek();
-        return first == null || holding || nowNanos - first.sinceNanos < maxWaitNanos ? List.of() : removeAll();
+        return first != null && !holding && nowNanos - first.sinceNanos >= maxWaitNanos;
     }
 
     /** Removes and returns all queued requests. */
