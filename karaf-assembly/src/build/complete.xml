@@ -24,6 +24,9 @@
     <replace file="${home}/etc/config.properties" token="felix.fileinstall.enableConfigSave = true"
              value="felix.fileinstall.enableConfigSave = false" failOnNoReplacements="true"/>
 
+    <!-- Karaf cuts a message after 500 characters, and the remedy is at the end of NGrid's messages. -->
+    <replace file="${home}/etc/org.ops4j.pax.logging.cfg" token="%.-500m" value="%.-4000m" failOnNoReplacements="true"/>
+
     <!-- These scripts start a JVM with the options in bin/setenv, which are meant for the node. -->
     <concat destfile="${home}/bin/inc" append="true">
       <fileset file="${module}/src/build/tool-options.sh"/>

@@ -171,6 +171,20 @@ class DirectoryCheckTest {
     }
 
     @Test
+    void noFileIsLeftOverIfTheCheckpointThatListsThemIsDamaged() throws IOException {
+        MemoryDisk disk = closedDirectory();
+        String checkpoint = verify(disk).files().stream()
+                .filter(file -> file.content().equals("checkpoint"))
+                .findAny()
+                .orElseThrow()
+                .file();
+        disk.flipBit(checkpoint, disk.content(checkpoint).length / 2, 0);
+
+        assertThat(files(verify(disk), Verdict.LEFT_OVER)).isEmpty();
+        assertThat(files(verify(disk), Verdict.UNREAD)).anyMatch(file -> file.endsWith(".seg"));
+    }
+
+    @Test
     void H37_detectsMissingFile() throws IOException {
         MemoryDisk disk = closedDirectory();
         List<String> log = verify(disk).files().stream()

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param votes the most recent votes, oldest first; empty below feature level 2 and before the first vote
  * @param end the index of the last entry currently on disk
- * @param acknowledged the highest index acknowledged since the last vote; 0 if none, or if {@code durability = os}
+ * @param acknowledged the highest index acknowledged since the last vote, or known to be committed at that vote; 0 if none, or if {@code durability = os}
  *     allows the storage to lose acknowledged entries
  */
 public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged) {

@@ -10,8 +10,13 @@ import org.junit.jupiter.api.Test;
 
 /** [M9] A node may stop only if writes continue without it. */
 class MayStopTest extends ThreeNodeFixture {
+    /** Gives the other voters as long as the real check does. */
     private String whyNeeded(int number) {
-        return cluster.await(cluster.node(number).change(operations -> operations.whyNeeded(Set.of())));
+        SimulatedNode node = cluster.node(number);
+        long index = Long.parseLong(
+                cluster.await(node.change(operations -> operations.commitIndex().thenApply(String::valueOf))));
+        cluster.time().runFor(2 * SECOND);
+        return cluster.await(node.change(operations -> operations.whyNeeded(index, Set.of())));
     }
 
     @Test
@@ -56,7 +61,7 @@ class MayStopTest extends ThreeNodeFixture {
         SimulatedNode leader = start();
         SimulatedNode lagging = cluster.node(1);
         lagging.crash(Loss.NONE);
-        offer(leader, 2_000);
+        offer(leader, 3_000);
         cluster.time().runFor(2 * SECOND);
         cluster.network().link(leader.id(), lagging.id()).bandwidth.bytesPerSecond = 50_000;
         lagging.start();

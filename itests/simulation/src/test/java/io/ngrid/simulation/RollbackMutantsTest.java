@@ -59,7 +59,15 @@ class RollbackMutantsTest {
                                 "nqueue-storage/src/main/java/io/ngrid/storage/node/NodeStorage.java",
                                 "replace(new Identity(options.node(), newStorageId(random), null, identity.start()));",
                                 "replace(new Identity(options.node(), identity.storage(), null, identity.start()));"),
-                        test("detectsRollbackAndRebuildsNode"))));
+                        test("detectsRollbackAndRebuildsNode")),
+                new MutationCase(
+                        Mutant.of(
+                                "215",
+                                "a vote forgets the acknowledged entries",
+                                DETECTOR,
+                                "Math.min(acknowledged, commitIndex)",
+                                "0"),
+                        test("lostEndOfTheLogIsDetectedAfterALaterVoteAndARestart"))));
     }
 
     private static String test(String method) {

@@ -8,6 +8,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
+import java.util.Arrays;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +104,39 @@ class RollbackTest extends ThreeNodeFixture {
         cluster.time().runUntil(() -> last.is(NodeState.DEGRADED), 20 * SECOND);
         assertThat(reason(last)).contains("node-1", "had acknowledged", "may be the last log");
         assertThat(lastIndex(last)).isGreaterThanOrEqualTo(end);
+    }
+
+    /** A stopping leader makes the others vote once more, after which they may acknowledge nothing. */
+    @Test
+    void lostEndOfTheLogIsDetectedAfterALaterVoteAndARestart() {
+        SimulatedNode leader = start();
+        SimulatedNode voter = cluster.node(1);
+        cluster.time().runFor(SECOND);
+        String segment = voter.disk().files().stream()
+                .filter(path -> path.startsWith("group-0/log/"))
+                .min(String::compareTo)
+                .orElseThrow();
+        byte[] before = voter.disk().content(segment);
+        offer(leader, 20);
+        cluster.time().runFor(SECOND);
+        byte[] vote = voter.disk().content("group-0/vote");
+        leader.crash(Loss.NONE);
+        cluster.time().runUntil(() -> !Arrays.equals(voter.disk().content("group-0/vote"), vote), 10 * SECOND);
+        cluster.node(2).crash(Loss.NONE);
+        for (int run = 0; run < 2; run++) {
+            cluster.time().runFor(11 * SECOND); // histories are saved every 10 s
+            voter.crash(Loss.NONE);
+            if (run == 1) {
+                cluster.monitor().disable();
+                voter.disk()
+                        .overwrite(
+                                segment, 0, Arrays.copyOf(before, voter.disk().content(segment).length));
+            }
+            voter.start();
+        }
+
+        cluster.time().runUntil(() -> voter.is(NodeState.DEGRADED), 5 * SECOND);
+        assertThat(reason(voter)).contains("has lost the end of its log");
     }
 
     @Test

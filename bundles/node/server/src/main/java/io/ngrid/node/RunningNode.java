@@ -46,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -56,7 +55,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +67,6 @@ final class RunningNode extends NodeHandle
 
     /** Additional time for the event loop to respond after that timeout. Only a stuck event loop needs longer. */
     private static final long GRACE_NANOS = 500_000_000L;
-
-    /** A voter with more entries to apply would delay the service if it became the leader. */
-    private static final long MAX_UNAPPLIED_ENTRIES = 10_000;
 
     RunningNode(NGridConfig config, NodeDependencies dependencies) {
         this(new NodeParts(config, dependencies), "");
@@ -102,14 +97,7 @@ final class RunningNode extends NodeHandle
 
     @Override
     public Optional<String> whyNeeded() {
-        Set<String> notApplied = reports().stream()
-                .filter(report -> report.lagEntries() > MAX_UNAPPLIED_ENTRIES)
-                .map(NodeReport::node)
-                .collect(Collectors.toSet());
-        String reason =
-                getOrNull(parts.engine.operations().whyNeeded(notApplied), System.nanoTime() + STATUS_TIMEOUT_NANOS);
-        return Optional.of(reason == null ? "this node does not respond, so it cannot tell" : reason)
-                .filter(text -> !text.isEmpty());
+        return new StopCheck(parts.engine.operations(), parts.config.heartbeat(), this::reports).whyNeeded();
     }
 
     @Override

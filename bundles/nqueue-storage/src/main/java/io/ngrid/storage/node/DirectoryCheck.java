@@ -43,6 +43,9 @@ public final class DirectoryCheck {
 
     private static final String NOTE_IGNORED = "ignored by the node";
 
+    /** Whether damage hides which files the checkpoint lists. */
+    private boolean listUnknown;
+
     static final String WITH_GAPS = "elements with gaps";
     private static final String SHARED_BODIES = "bodies in a log segment";
 
@@ -121,6 +124,7 @@ public final class DirectoryCheck {
             return;
         }
         CheckpointFile checkpoint = named == null ? null : checkpoint(named);
+        listUnknown = !known[0] || (named != null && checkpoint == null);
         LogChain log = log(checkpoint);
         check(NodeGroup.LOG, "log", () -> {
             if (log != null && checkpoint != null) {
@@ -432,7 +436,11 @@ public final class DirectoryCheck {
                         .contains(path)
                 && !DIRECTORIES.matcher(path).matches()) {
             boolean deleted = isDeletedAtStart(path);
-            add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NOTE_DELETED_LATER : NOTE_IGNORED);
+            if (deleted && listUnknown) {
+                add(path, "unknown", 0, size(path), Verdict.UNREAD, "keep it: the damaged checkpoint may need it");
+            } else {
+                add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NOTE_DELETED_LATER : NOTE_IGNORED);
+            }
         }
     }
 

@@ -23,6 +23,15 @@ public final class CheckCommand extends ReportCommand {
     private boolean mayStop;
 
     @Override
+    boolean answersWithoutNode(Output out) {
+        boolean answers = mayStop && !ready && !isJson(); // only the management service writes JSON
+        if (answers) {
+            out.print(new HealthCheck(true, "stop", "no node is running here"));
+        }
+        return answers;
+    }
+
+    @Override
     void run(Output out) {
         boolean all = !ready && !mayStop;
         if (all) {

@@ -50,6 +50,9 @@ abstract class NodeCommand implements Action {
 
         Output out = Terminals.output(session);
         if (management == null) {
+            if (!MissingNode.runs(context) && answersWithoutNode(out)) {
+                return null;
+            }
             String reason = MissingNode.reason(context);
             if (reason != null) {
                 throw new CommandException("no NGrid node is running here: " + reason);
@@ -83,6 +86,11 @@ abstract class NodeCommand implements Action {
     }
 
     abstract void run(Output out);
+
+    /** Called first if no node runs in this container. Returns true if the command has printed its result. */
+    boolean answersWithoutNode(Output out) {
+        return false;
+    }
 
     /** Called instead of {@link #run} while the node is starting. */
     void starting(Output out) throws CommandException {

@@ -31,6 +31,12 @@ final class CatchUpThrottle {
     /** The average time between acknowledgements in the last measurement. */
     private long ackIntervalNanos;
 
+    /** The part of this measurement in which no entry was waiting for the quorum. */
+    private long idleNanos;
+
+    private boolean quorumBusy;
+    private long observedNanos;
+
     /** Whether the bound has slowed the writes during this measurement. */
     private boolean reachedBound;
 
@@ -64,10 +70,14 @@ final class CatchUpThrottle {
      * Updates the state.
      *
      * @param backlogBytes the committed entries that have not been sent. Those in flight do not count, because a distant voter always has some
+     * @param uncommitted whether entries are waiting for the quorum
      * @param atBound whether {@link LagThrottle} slows the writes
      */
-    void observe(long lagBytes, long backlogBytes, boolean atBound, long nowNanos) {
+    void observe(long lagBytes, long backlogBytes, boolean uncommitted, boolean atBound, long nowNanos) {
         reachedBound |= atBound;
+        idleNanos += quorumBusy ? 0 : nowNanos - observedNanos;
+        quorumBusy = uncommitted;
+        observedNanos = nowNanos;
         if (backlogBytes <= 0) {
             state = State.IDLE;
         } else if (state == State.IDLE || nowNanos >= deadlineNanos()) {
@@ -76,7 +86,12 @@ final class CatchUpThrottle {
             measuredNanos = nowNanos - startNanos;
             ackIntervalNanos = measuredNanos / acks;
             boolean behind = backlogBytes > ackedBytes / 4;
-            if (behind && !reachedBound && Math.abs(backlogBytes - startBacklog) <= ackedBytes / TOLERANCE_DIVISOR) {
+            // If the quorum is often idle, this voter is slower than the others, and its bound must absorb bursts.
+            boolean saturated = idleNanos <= measuredNanos / 4;
+            if (behind
+                    && saturated
+                    && !reachedBound
+                    && Math.abs(backlogBytes - startBacklog) <= ackedBytes / TOLERANCE_DIVISOR) {
                 throttle(lagBytes, nowNanos);
             } else {
                 measure(backlogBytes, nowNanos);
@@ -100,6 +115,7 @@ final class CatchUpThrottle {
         acks = 0;
         largestAckBytes = 0;
         reachedBound = false;
+        idleNanos = 0;
     }
 
     /** Returns when the throttling ends. It ends early if the voter stops acknowledging. */

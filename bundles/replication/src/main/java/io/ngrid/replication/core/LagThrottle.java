@@ -60,18 +60,16 @@ final class LagThrottle {
     }
 
     /**
-     * Updates the state with the follower's current lag.
-     *
-     * @param backlogBytes see {@link CatchUpThrottle#observe}
+     * Updates the state with the follower's current lag. See also {@link CatchUpThrottle#observe}.
      */
-    void observe(long bytes, long backlogBytes, long nowNanos) {
+    void observe(long bytes, long backlogBytes, boolean uncommitted, long nowNanos) {
         // Large writes during a catch-up can make a disk report itself as slow, so only the measured speed counts here.
         if (bound != ReplicationOptions.UNLIMITED_LAG_BYTES) {
             // At the bound, its speed cannot be compared with that of the writes.
             if (returning && state == State.THROTTLED && bytes < bound) {
                 catchUp.throttle(bytes, nowNanos);
             }
-            catchUp.observe(bytes, backlogBytes, bytes >= bound, nowNanos);
+            catchUp.observe(bytes, backlogBytes, uncommitted, bytes >= bound, nowNanos);
         }
         if (bytes < bound) {
             elapsedNanos = 0;

@@ -255,7 +255,11 @@ final class Progress {
         if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
         } else if (!lag.isAbandoned() || Math.max(match, pinned) >= log.firstIndex() - 1) {
-            lag.observe(lagBytes(), backlogBytes(commitIndex), nowNanos);
+            lag.observe(
+                    lagBytes(),
+                    backlogBytes(commitIndex),
+                    commitIndex < log.last().index(),
+                    nowNanos);
         }
     }
 

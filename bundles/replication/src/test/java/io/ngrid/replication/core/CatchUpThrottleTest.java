@@ -18,6 +18,7 @@ class CatchUpThrottleTest {
     private long lag;
     private long inFlight;
     private long now;
+    private boolean saturated = true;
 
     /** Returns the bytes that were offered but not admitted. */
     private long run(int steps, long offeredBytes) {
@@ -27,11 +28,11 @@ class CatchUpThrottleTest {
             long acked = Math.min(lag, ACK_BYTES);
             lag -= acked;
             throttle.onAcked(acked, now);
-            throttle.observe(lag, lag - inFlight, now);
+            throttle.observe(lag, lag - inFlight, saturated, now);
             long admitted = Math.min(offeredBytes, throttle.proposalBudget(lag));
             withheld += offeredBytes - admitted;
             lag += admitted;
-            throttle.observe(lag, lag - inFlight, now);
+            throttle.observe(lag, lag - inFlight, saturated, now);
         }
         return withheld;
     }
@@ -54,6 +55,14 @@ class CatchUpThrottleTest {
         lag = 100_000;
 
         assertThat(run(1_000, offeredBytes)).as(what).isZero();
+    }
+
+    @Test
+    void loadNearTheSpeedOfOneSlowLinkIsNotSlowed() {
+        saturated = false;
+        lag = 100_000;
+
+        assertThat(run(1_000, ACK_BYTES)).isZero();
     }
 
     @Test
@@ -88,7 +97,7 @@ class CatchUpThrottleTest {
         assertThat(throttle.proposalBudget(lag)).isZero();
 
         assertThat(throttle.deadlineNanos()).isEqualTo(now + TIMEOUT_NANOS / 5);
-        throttle.observe(lag, lag, throttle.deadlineNanos());
+        throttle.observe(lag, lag, true, throttle.deadlineNanos());
         assertThat(throttle.proposalBudget(lag)).isEqualTo(BOUND - lag);
     }
 }

@@ -131,7 +131,9 @@ public record SetupFile(
         return new String(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                 .replaceAll("\\p{Cf}", "")
                 .replaceAll("\\p{Zs}", " ")
-                .replaceAll("(?m)^[> \\t]+", "");
+                .replaceAll("(?m)^[> \\t]+", "")
+                .replaceAll("-----(BEGIN|END)\\s+", "-----$1 ")
+                .replaceAll("PRIVATE\\s+KEY", "PRIVATE KEY");
     }
 
     /** Omits the key. */

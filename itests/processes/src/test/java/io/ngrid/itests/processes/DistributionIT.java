@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
@@ -166,6 +167,13 @@ class DistributionIT {
                         .content()
                         .contains("backup.keep = 3", "backup.zone = CET"));
         assertThat(Files.readAllLines(file)).containsAll(lines);
+
+        awaitShell("ngrid:check --may-stop", "FAIL stop writes need 1 of 1 voters");
+        KarafNodes.shell(karaf, "config:delete io.ngrid.node");
+        awaitShell("ngrid:status", "its configuration was deleted");
+        awaitShell("ngrid:check --may-stop", "OK   stop no node is running here");
+        Files.write(file, List.of("# saved again"), StandardOpenOption.APPEND);
+        awaitShell("ngrid:queue-browse default", "kept");
     }
 
     /** The JDK's debug agent stands for any agent with a port. */

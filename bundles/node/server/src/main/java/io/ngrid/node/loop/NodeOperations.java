@@ -244,10 +244,15 @@ public final class NodeOperations {
         return submit(result -> node.transfers.transfer(to, node.group(), node.now(), result));
     }
 
+    /** The highest commit index that this node knows of. */
+    public CompletableFuture<Long> commitIndex() {
+        return submit(result -> result.complete(node.status.commitIndex(node.group(), node.now())));
+    }
+
     /** See {@link io.ngrid.node.loop.status.StatusBuilder#whyNeeded}. */
-    public CompletableFuture<String> whyNeeded(Set<String> notApplied) {
+    public CompletableFuture<String> whyNeeded(long index, Set<String> notApplied) {
         return submit(result -> result.complete(node.status.whyNeeded(
-                supervisor.publishStatus(node.now()), node.self(), node.group(), notApplied, node.now())));
+                supervisor.publishStatus(node.now()), node.self(), node.group(), index, notApplied, node.now())));
     }
 
     /**

@@ -1,10 +1,13 @@
 package io.ngrid.node.osgi;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a missing configuration: either the file does not exist, or Karaf silently failed to parse it. */
+/** Explains a missing configuration: the file does not exist, Karaf silently failed to parse it, or the configuration was deleted. */
 final class MissingFile {
     private static final String NAME = NodeComponent.PID + ".cfg";
 
@@ -13,9 +16,22 @@ final class MissingFile {
     static String reason(@Nullable KarafPaths karaf) {
         Path file = karaf == null ? Path.of("etc", NAME) : karaf.etc().resolve(NAME);
         Path copy = LastGoodFile.copyOf(file);
-        return Files.exists(file)
-                ? file
-                        + ": Karaf cannot read it. Look for a single backslash before a u, as in D:\\users; use / instead"
-                : "it has no configuration; restore " + file + (Files.exists(copy) ? " from " + copy : "");
+        if (!Files.exists(file)) {
+            return "it has no configuration; restore " + file + (Files.exists(copy) ? " from " + copy : "");
+        }
+        return isParsable(file)
+                ? "its configuration was deleted, as with config:delete. To apply " + file
+                        + " again, save that file or restart Karaf"
+                : file
+                        + ": Karaf cannot read it. Look for a single backslash before a u, as in D:\\users; use / instead";
+    }
+
+    private static boolean isParsable(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            new Properties().load(in);
+            return true;
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
     }
 }

@@ -339,6 +339,7 @@ class SetupServiceTest {
                     text.replace("\n", " "),
                     text.replace("\n", "  \r\n\r\n"),
                     text.indent(4),
+                    text.replace(" ", "\n"),
                     "Here it is:\n" + text.replaceAll("(?m)^", "> > ") + "-- \nAlice\n"));
             for (int width = 32; width <= 80; width++) {
                 copies.add(text.replaceAll("(.{" + width + "})", "$1\n"));

@@ -250,7 +250,9 @@ class MapConditionsTest {
 
     private void assertExpiresInHours(String key, int hours) {
         assertThat(Duration.ofMillis(maps.entry("m", key).ttlMillis()))
-                .isBetween(Duration.ofHours(hours - 1), Duration.ofHours(hours));
+                .isBetween(
+                        Duration.ofHours(hours - 1),
+                        Duration.ofHours(hours).plusSeconds(1)); // deadlines are rounded up
     }
 
     private List<Finding> findings(String code) {

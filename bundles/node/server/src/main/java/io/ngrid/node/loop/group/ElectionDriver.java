@@ -153,7 +153,7 @@ final class ElectionDriver {
         if (configuration.allVoters().equals(List.of(context.self()))) {
             context.store().votes().write(durable, history); // may block: no other node could lead in the meantime
             context.store().votes().writeCopy();
-            context.rollbacks().votePersisted();
+            context.rollbacks().votePersisted(state.commitIndex);
         } else {
             votes.write(durable, history, state.now);
         }

@@ -359,7 +359,7 @@ public final class ReplicatedGroup {
 
     private void votePersisted() {
         state.now = lanes.nanoTime();
-        rollbacks.votePersisted();
+        rollbacks.votePersisted(state.commitIndex);
     }
 
     private void flushed(long ticket) {

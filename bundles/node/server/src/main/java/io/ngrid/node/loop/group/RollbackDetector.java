@@ -113,10 +113,13 @@ final class RollbackDetector {
                 && own.votes().isEmpty();
     }
 
-    /** Called when the vote is durable. Peers receive the new history before any message that depends on the vote. */
-    void votePersisted() {
+    /**
+     * Called when the vote is durable. Peers receive the new history before any message that depends on the vote. The next leader may
+     * truncate acknowledged entries, but not the committed ones among them.
+     */
+    void votePersisted(long commitIndex) {
         own = written;
-        acknowledged = 0;
+        acknowledged = Math.min(acknowledged, commitIndex);
         announce();
     }
 
@@ -286,6 +289,9 @@ final class RollbackDetector {
         StorageHistory reported = known.remove(self);
         if (reported != null) {
             checkOwn(reported, self.node());
+            if (!rolledBack && reported.votes().equals(own.votes())) {
+                acknowledged(reported.acknowledged()); // otherwise the next save would forget it
+            }
         }
     }
 

@@ -25,9 +25,6 @@ final class ImpairmentTracker {
     /** A voter is far behind if it lacks an entry that was committed this long ago. Unlike bytes, every node can measure that. */
     private static final long BEHIND_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A voter that lacks an entry of this age would stall the writes noticeably if the quorum came to depend on it. */
-    private static final long STALLING_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     /** Each acknowledgement can take a slow voter's lag below its limit for a moment. */
     private static final long LAG_GAP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -69,11 +66,11 @@ final class ImpairmentTracker {
                 TimeUnit.NANOSECONDS.toMillis(renewalDelayNanos));
     }
 
-    /** Returns whether a log that ends at this index is recent enough to replace that of another voter in the quorum. */
-    boolean isCurrent(long lastIndex, long now) {
-        return recentCommits.stream()
-                .filter(commit -> commit.equals(recentCommits.getFirst()) || now - commit.nanos >= STALLING_NANOS)
-                .allMatch(commit -> lastIndex >= commit.index);
+    /** The highest commit index that this node knows of, even if it lags. */
+    long commitIndex(ReplicatedGroup group, long now) {
+        return peers.recentHeartbeats(now, config.electionTimeout().toNanos()).values().stream()
+                .mapToLong(Heartbeat::commitIndex)
+                .reduce(group.replicationView().commitIndex(), Math::max);
     }
 
     private List<NodeId> reachedOnlyByPeers(List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats) {
@@ -87,10 +84,7 @@ final class ImpairmentTracker {
     /** A degraded voter does not count, because it has its own finding, and cannot catch up. */
     private List<NodeId> farBehind(
             ReplicatedGroup group, List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats, long now) {
-        long committed = heartbeats.values().stream()
-                .mapToLong(Heartbeat::commitIndex)
-                .reduce(group.replicationView().commitIndex(), Math::max);
-        recentCommits.add(new Commit(committed, now));
+        recentCommits.add(new Commit(commitIndex(group, now), now));
         while (now - recentCommits.getFirst().nanos >= BEHIND_NANOS) {
             expectedIndex = recentCommits.removeFirst().index;
         }

@@ -288,14 +288,25 @@ public final class StatusBuilder {
                 group == null ? List.of() : views.temporaryQueues());
     }
 
+    /** The highest commit index that this node knows of. */
+    public long commitIndex(@Nullable ReplicatedGroup group, long now) {
+        return group == null ? 0 : impairmentTracker.commitIndex(group, now);
+    }
+
     /**
      * Explains why writes would stop or stall without this node; empty if they would not [M9].
      *
      * @param status the status that has just been built
+     * @param index the commit index that the other voters must have reached
      * @param notApplied the nodes that have not applied much of their log
      */
     public String whyNeeded(
-            NodeStatus status, Member self, @Nullable ReplicatedGroup group, Set<String> notApplied, long now) {
+            NodeStatus status,
+            Member self,
+            @Nullable ReplicatedGroup group,
+            long index,
+            Set<String> notApplied,
+            long now) {
         if (!isInService(status.state())) {
             return "";
         }
@@ -311,7 +322,7 @@ public final class StatusBuilder {
         List<String> behind = heartbeats.entrySet().stream()
                 .filter(peer -> notApplied.contains(peer.getKey().value())
                         || lasting.votersBehind().contains(peer.getKey().value())
-                        || !impairmentTracker.isCurrent(peer.getValue().last().index(), now))
+                        || peer.getValue().commitIndex() < index)
                 .map(peer -> peer.getKey().value())
                 .toList();
         String reason = health(
