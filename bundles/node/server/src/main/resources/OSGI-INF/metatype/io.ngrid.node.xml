@@ -55,7 +55,7 @@
     </AD>
     <AD id="replace.after" name="replace.after" type="String" required="false" default="5m" description="How long the old disk of such a voter must have been absent before an automatic promotion. The leader's value applies. Allowed: 0s to 30d"/>
     <AD id="forget.after" name="forget.after" type="String" required="false" default="1h" description="How long a learner must have been absent before this node stops listing it. It may still return with its data. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 365d"/>
-    <AD id="upgrade.settle" name="upgrade.settle" type="String" required="false" default="1h" description="How long all voters must run a new version before the feature level rises. Until then, each node can be rolled back. The leader's value applies. Allowed: 0s to 30d"/>
+    <AD id="upgrade.settle" name="upgrade.settle" type="String" required="false" default="1h" description="How long all voters and connected learners must run a new version before the feature level rises. Until then, each node can be rolled back. The leader's value applies. Allowed: 0s to 30d"/>
   </OCD>
   <Designate pid="io.ngrid.node">
     <Object ocdref="io.ngrid.node"/>

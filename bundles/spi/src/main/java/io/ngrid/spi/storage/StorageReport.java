@@ -19,6 +19,9 @@ public record StorageReport(List<FileCheck> files) {
                     + " see \"Salvage\" in the manual (operate/salvage.md). Never start this node on an older copy, which lacks"
                     + " its later votes and acknowledgements.";
 
+    /** Advice on corruption in either case, for a node whose identity is intact. */
+    public static final String WAYS_OUT = waysOut(true);
+
     /** Copies the list. */
     public StorageReport {
         files = List.copyOf(files);
@@ -75,10 +78,14 @@ public record StorageReport(List<FileCheck> files) {
         return running
                 ? "Take a backup now with ngrid:backup. Do not restart the node or delete its directory, which may have"
                         + " the last copy of some data. Then follow the advice of ngrid:findings."
-                : "Do not delete the directory: it may have the last copy of some data. " + WAY_OUT_OF_ONE + " "
-                        + wayOutOfSeveral(files.stream()
-                                .noneMatch(file -> file.verdict() == FileCheck.Verdict.CORRUPT
-                                        && file.file().equals("identity")));
+                : waysOut(files.stream()
+                        .noneMatch(file -> file.verdict() == FileCheck.Verdict.CORRUPT
+                                && file.file().equals("identity")));
+    }
+
+    private static String waysOut(boolean starts) {
+        return "Do not delete the directory: it may have the last copy of some data. " + WAY_OUT_OF_ONE + " "
+                + wayOutOfSeveral(starts);
     }
 
     /**
