@@ -78,7 +78,7 @@ public class RolesCase extends KarafTestSupport {
                 "scr:disable none",
                 "disable none",
                 "scr:enable none",
-                "config:edit \"(node.id=node-1)\"",
+                "config:edit \"(cluster=ngrid)\"",
                 "config:edit --factory --alias none io.ngrid.queue",
                 "config:property-set --pid none key value",
                 "config:property-append --pid none key value",
@@ -122,7 +122,7 @@ public class RolesCase extends KarafTestSupport {
         Ssh viewer = shell("viewer", "ssh");
         assertContains("NodeRunner", viewer.output("scr:list | grep io.ngrid.node"));
         assertContains("io.ngrid.node", viewer.output("bundle:list -s | grep -i NGRID"));
-        assertContains("node-1", viewer.output("config:property-list --pid io.ngrid.node"));
+        assertContains("cluster = ngrid", viewer.output("config:property-list --pid io.ngrid.node"));
         assertContains("ngrid-core", viewer.output("feature:info ngrid"));
         assertContains("ngrid:status", viewer.output("*:help"));
         assertEquals("1", viewer.output("log:get | grep -c INFO | wc -l").strip());
@@ -165,7 +165,7 @@ public class RolesCase extends KarafTestSupport {
         Ssh admin = new Ssh(getSshPort());
         for (String command : List.of(
                 "scr:enable io.ngrid.node.osgi.NodeRunner",
-                "config:edit \"(node.id=node-1)\"; config:cancel",
+                "config:edit \"(cluster=ngrid)\"; config:cancel",
                 "bundle:start io.ngrid.node",
                 "echo ($.context bundle)")) {
             assertFalse(
