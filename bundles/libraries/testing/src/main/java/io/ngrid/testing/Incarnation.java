@@ -3,6 +3,7 @@ package io.ngrid.testing;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.NodeInternals;
@@ -31,7 +32,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -92,9 +92,17 @@ final class Incarnation {
         return ((Scheduler.Host) node()).scheduler();
     }
 
-    /** The last applied state, which may lack recent writes. */
+    /**
+     * The last applied state, which may lack recent writes.
+     *
+     * @throws NodeClosedException if the node has stopped, which a handler or another thread can cause at any time
+     */
     GridState state() {
-        return Objects.requireNonNull(client.state());
+        GridState state = client.state();
+        if (state == null) {
+            throw new NodeClosedException("the test node has stopped");
+        }
+        return state;
     }
 
     /** Returns a state that includes all submitted writes, and in which everything that is due has taken effect. */

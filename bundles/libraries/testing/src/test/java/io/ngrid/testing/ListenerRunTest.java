@@ -10,9 +10,13 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueListener;
+import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.held.HeldEntries;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -230,6 +234,23 @@ class ListenerRunTest {
     void runEndsWithItsNode() {
         assertThatThrownBy(() -> grid.runUntilIdle(queue, order -> grid.close()))
                 .isInstanceOf(NodeClosedException.class);
+    }
+
+    /** A run reads the state between its checks, while a handler may stop the node. */
+    @Test
+    void stateOfAStoppedNodeIsReportedAsClosed() {
+        NGridConfig config = NGridConfig.builder()
+                .nodeId("test")
+                .dataDirectory(Path.of("memory"))
+                .build();
+        CallbackExecutor callbacks = new CallbackExecutor("callback");
+        HeldEntries held = new HeldEntries("held", () -> null, () -> 0, callbacks);
+        Incarnation stopped = new Incarnation(config, new HeapDisk(), new ManualTime(), held);
+        stopped.node().close();
+        held.close();
+        callbacks.close();
+
+        assertThatThrownBy(stopped::state).isInstanceOf(NodeClosedException.class);
     }
 
     @Test
