@@ -18,6 +18,7 @@ import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
+import io.ngrid.node.loop.status.StopCondition;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.settings.Backpressure;
 import io.ngrid.node.settings.NodeSettings;
@@ -57,6 +58,7 @@ final class NodeContext implements ProxyLink.Host {
     final HandshakeIdentity identity;
     final PublishedState published;
     final StatusBuilder status;
+    final StopCondition stopCondition;
     final LeadershipTransferTracker transfers;
     final UpgradeCoordinator upgrades;
     final MembershipController membership;
@@ -87,6 +89,7 @@ final class NodeContext implements ProxyLink.Host {
         identity = new HandshakeIdentity(dependencies.knownLevel());
         published = new PublishedState(config.nodeId(), notifyListeners);
         status = new StatusBuilder(config, peers, new MembershipWarning(config, configuredPeers, connections), now());
+        stopCondition = new StopCondition(config, peers, status);
         transfers = new LeadershipTransferTracker(config);
         upgrades = new UpgradeCoordinator(
                 config.nodeId(),

@@ -246,12 +246,12 @@ public final class NodeOperations {
 
     /** The highest commit index that this node knows of. */
     public CompletableFuture<Long> commitIndex() {
-        return submit(result -> result.complete(node.status.commitIndex(node.group(), node.now())));
+        return submit(result -> result.complete(node.stopCondition.commitIndex(node.group(), node.now())));
     }
 
-    /** See {@link io.ngrid.node.loop.status.StatusBuilder#whyNeeded}. */
+    /** See {@link io.ngrid.node.loop.status.StopCondition#whyNeeded}. */
     public CompletableFuture<String> whyNeeded(long index, Set<String> notApplied) {
-        return submit(result -> result.complete(node.status.whyNeeded(
+        return submit(result -> result.complete(node.stopCondition.whyNeeded(
                 supervisor.publishStatus(node.now()), node.self(), node.group(), index, notApplied, node.now())));
     }
 

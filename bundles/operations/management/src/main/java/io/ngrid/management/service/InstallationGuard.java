@@ -90,7 +90,7 @@ record InstallationGuard(NodeView view) {
         return token;
     }
 
-    static String describe(LockView lock) {
+    private static String describe(LockView lock) {
         return lock.node()
                 + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
                 + LockView.INSTALLATION;

@@ -115,14 +115,7 @@ final class NodeMonitoring implements Monitoring {
 
     @Override
     public HealthCheck mayStop() {
-        NodeStatus status = view.statusNow();
-        Optional<String> obstacle = view.whyNeeded()
-                .or(() -> new InstallationGuard(view)
-                        .holder()
-                        .filter(lock -> status.voters().contains(status.node()))
-                        .filter(lock -> !lock.broken()
-                                && !lock.node().equals(status.node().value()))
-                        .map(InstallationGuard::describe));
+        Optional<String> obstacle = view.whyNeeded();
         return new HealthCheck(obstacle.isEmpty(), "stop", obstacle.orElse("the cluster does not need this node"));
     }
 

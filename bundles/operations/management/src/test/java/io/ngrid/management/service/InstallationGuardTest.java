@@ -72,6 +72,19 @@ class InstallationGuardTest {
     }
 
     @Test
+    void otherVotersMayNotStopDuringAnInstallation() {
+        long token = admit(1, NEXT, false);
+        view(2).managedNode().catchUp();
+
+        assertThat(view(2).whyNeeded().orElseThrow()).startsWith("node-1 is installing a release");
+        assertThat(view(1).whyNeeded()).isEmpty();
+
+        view(1).endInstallation(token);
+        view(2).managedNode().catchUp();
+        assertThat(view(2).whyNeeded()).isEmpty();
+    }
+
+    @Test
     void refusesALowerLevelAndTheSameVersionEvenIfForced() {
         assertThatThrownBy(() -> admit(1, new ReleaseArchive("1.5.0", 10, Set.of()), true))
                 .hasMessageContaining("1.5.0 supports only level 10");

@@ -89,7 +89,7 @@ public final class UpgradeCoordinator {
         }
         if (common > configuration.level()
                 && isSettled(configuration, now)
-                && installation(group).isEmpty()) {
+                && installer(group).isEmpty()) {
             LOG.info("state=raising_level node={} from={} to={}", self, configuration.level(), common);
             group.proposeConfiguration(configuration.atLevel(common));
         }
@@ -142,7 +142,8 @@ public final class UpgradeCoordinator {
                     + ", the highest that this version supports";
         }
         Configuration considered = withoutAbsent ? connectedOnly(configuration) : configuration;
-        String obstacle = installation(group).orElseGet(() -> blockers(considered));
+        String obstacle =
+                installer(group).map(UpgradeCoordinator::describeInstallation).orElseGet(() -> blockers(considered));
         if (!obstacle.isEmpty() || !group.canReconfigure()) {
             throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
                     + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
@@ -160,14 +161,17 @@ public final class UpgradeCoordinator {
         return learners.isEmpty() ? "" : "; these learners are rejected until you upgrade them: " + learners;
     }
 
-    /** Describes a running installation, which may yet put an older release on its node. */
-    private static Optional<String> installation(ReplicatedGroup group) {
+    /** The node that is installing a release. It may yet stop, or return to an older release. */
+    public static Optional<String> installer(ReplicatedGroup group) {
         GridState state = group.state();
         return Optional.ofNullable(state.locks().get(LockView.INSTALLATION))
                 .filter(lock -> !lock.broken() && state.at(group.logTime()).isHeld(lock))
-                .map(lock -> lock.node()
-                        + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
-                        + LockView.INSTALLATION);
+                .map(lock -> lock.node());
+    }
+
+    public static String describeInstallation(String node) {
+        return node + " is installing a release. Wait until it has finished; if it never will, run ngrid:lock-break "
+                + LockView.INSTALLATION;
     }
 
     /** The configuration, restricted to this node and the connected voters. */
@@ -211,7 +215,7 @@ public final class UpgradeCoordinator {
         return common;
     }
 
-    /** Whether all voters are connected, and no node below {@link #automaticLevel} has been for the settle period. */
+    /** Whether all voters are connected, and no node below {@link #automaticLevel} has been connected for the settle period. */
     boolean isSettled(Configuration configuration, long now) {
         return configuration.voters().stream().allMatch(this::isReachable) && unsettledNanos(configuration, now) == 0;
     }

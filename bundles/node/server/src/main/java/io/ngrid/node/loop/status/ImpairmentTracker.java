@@ -67,8 +67,8 @@ final class ImpairmentTracker {
     }
 
     /** The highest commit index that this node knows of, even if it lags. */
-    long commitIndex(ReplicatedGroup group, long now) {
-        return peers.recentHeartbeats(now, config.electionTimeout().toNanos()).values().stream()
+    static long commitIndex(ReplicatedGroup group, Map<NodeId, Heartbeat> heartbeats) {
+        return heartbeats.values().stream()
                 .mapToLong(Heartbeat::commitIndex)
                 .reduce(group.replicationView().commitIndex(), Math::max);
     }
@@ -84,7 +84,7 @@ final class ImpairmentTracker {
     /** A degraded voter does not count, because it has its own finding, and cannot catch up. */
     private List<NodeId> farBehind(
             ReplicatedGroup group, List<NodeId> voters, Map<NodeId, Heartbeat> heartbeats, long now) {
-        recentCommits.add(new Commit(commitIndex(group, now), now));
+        recentCommits.add(new Commit(commitIndex(group, heartbeats), now));
         while (now - recentCommits.getFirst().nanos >= BEHIND_NANOS) {
             expectedIndex = recentCommits.removeFirst().index;
         }

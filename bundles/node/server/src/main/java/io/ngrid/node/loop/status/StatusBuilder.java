@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -288,53 +287,6 @@ public final class StatusBuilder {
                 group == null ? List.of() : views.temporaryQueues());
     }
 
-    /** The highest commit index that this node knows of. */
-    public long commitIndex(@Nullable ReplicatedGroup group, long now) {
-        return group == null ? 0 : impairmentTracker.commitIndex(group, now);
-    }
-
-    /**
-     * Explains why writes would stop or stall without this node; empty if they would not [M9].
-     *
-     * @param status the status that has just been built
-     * @param index the commit index that the other voters must have reached
-     * @param notApplied the nodes that have not applied much of their log
-     */
-    public String whyNeeded(
-            NodeStatus status,
-            Member self,
-            @Nullable ReplicatedGroup group,
-            long index,
-            Set<String> notApplied,
-            long now) {
-        if (!isInService(status.state())) {
-            return "";
-        }
-        if (group == null) {
-            return "this node is " + status.state() + ", so it cannot tell";
-        }
-        if (!group.configuration().isVoter(self)) {
-            return "";
-        }
-        Map<NodeId, Heartbeat> heartbeats =
-                peers.recentHeartbeats(now, config.electionTimeout().toNanos());
-        Impairments lasting = status.activity().stability().impairments();
-        List<String> behind = heartbeats.entrySet().stream()
-                .filter(peer -> notApplied.contains(peer.getKey().value())
-                        || lasting.votersBehind().contains(peer.getKey().value())
-                        || peer.getValue().commitIndex() < index)
-                .map(peer -> peer.getKey().value())
-                .toList();
-        String reason = health(
-                        self, status.state(), group, new Impairments(lasting.brokenLinks(), List.of(), behind, 0), now)
-                .whyNeeded(
-                        self,
-                        (one, other) -> Objects.requireNonNull(heartbeats.get(one))
-                                .reachable()
-                                .contains(other));
-        return reason.isEmpty() && status.leader() == null ? "there is no leader" : reason;
-    }
-
     private boolean isReplaying(GridState state, @Nullable ReplicatedGroup group, @Nullable Heartbeat leaderHeartbeat) {
         long epoch = group == null ? 0 : group.epoch();
         long leaderLastIndex = ReplayTracker.UNKNOWN;
@@ -362,8 +314,7 @@ public final class StatusBuilder {
                 Math.max(0, leaderLastIndex - log.flushedIndex()));
     }
 
-    private QuorumHealth health(
-            Member self, NodeState state, ReplicatedGroup group, Impairments impairments, long now) {
+    QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, Impairments impairments, long now) {
         Map<Member, DiskHealth> disks =
                 peers.disks(now, config.electionTimeout().toNanos());
         if (state != NodeState.REFUSED) {
