@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows operators one problem of a listener service, in the same places as a rejected file. Thread-safe. */
 final class ListenerReport {
+    /** The installers of all releases recognize a listener by this start of the reason. */
+    private static final String PREFIX = "listener ";
+
     private static final AtomicLong IDS = new AtomicLong();
 
-    private final String id = RefusedFiles.LISTENER + IDS.incrementAndGet();
+    private final String id = PREFIX + IDS.incrementAndGet();
     private final RefusedFiles refused;
     private @Nullable String problem;
     private boolean closed;
@@ -32,7 +35,7 @@ final class ListenerReport {
         if (current == null) {
             refused.accept(id);
         } else {
-            refused.refuse(id, RefusedFiles.LISTENER + Printable.message(current));
+            refused.refuse(id, RefusedFiles.Cause.LISTENER, PREFIX + Printable.message(current));
         }
     }
 

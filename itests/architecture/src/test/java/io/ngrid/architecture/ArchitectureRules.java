@@ -149,6 +149,16 @@ record ArchitectureRules(String base) {
                         resideInAPackage(base + "..").and(not(resideInAPackage(within("management.installer")))));
     }
 
+    /** The management service and its MBeans run in any JVM. */
+    ArchRule managementWithoutOsgi() {
+        return noClasses()
+                .that(resideInAPackage(within("management"))
+                        .and(not(resideInAnyPackage(within("management.osgi"), within("management.installer")))))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.osgi.framework..", "org.osgi.service..", "org.apache.karaf..");
+    }
+
     /** A core depends only on the JDK, the API, the SPI and SLF4J. */
     ArchRule coreVisibility(String core) {
         return classes()

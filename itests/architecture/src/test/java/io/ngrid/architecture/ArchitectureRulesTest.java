@@ -75,6 +75,11 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void managementNeedsOsgiOnlyInTwoPackages() {
+        RULES.managementWithoutOsgi().check(BUNDLES);
+    }
+
+    @Test
     void everyClassBelongsToAModule() {
         assertThat(BUNDLES)
                 .map(JavaClass::getPackageName)

@@ -20,6 +20,7 @@ import io.ngrid.metrics.Scrape;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.MemoryDisk;
@@ -31,7 +32,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ class BackupConditionsTest {
                 .option("backup.directory", backups.toString())
                 .build();
         try (NGridNode node = OlderNodes.start(config, FeatureLevel.LATEST, () -> now);
-                ManagementService management = new ManagementService((NodeView) node, List::of)) {
+                ManagementService management = new ManagementService((NodeView) node)) {
             NodeMXBean bean = NodeMBeans.of(management);
             assertThat(awaitFinding(management, "backup-failed").summary()).contains("node-1", "mount its disk");
             assertThat(run(management, "ngrid:status")).contains("none in " + backups);
@@ -79,6 +79,22 @@ class BackupConditionsTest {
                 assertThat(backups.resolve(bean.getLastBackup())).isDirectory();
             }
             awaitEndOfFindings(management);
+        }
+    }
+
+    @Test
+    void everyChannelShowsTheSizeOfTheLog() throws Exception {
+        try (WatchedNode watched = new WatchedNode(config().build(), new MemoryDisk(1))) {
+            watched.node.queue("documents", Codecs.bytes()).add(new byte[100_000]);
+            var unused = watched.view.statusNow();
+            long bytes = watched.view.figures().get(Figure.LOG_BYTES);
+
+            assertThat(bytes).isBetween(100_000L, 110_000L);
+            assertThat(NodeMBeans.of(watched.management).getFigures().get("log_bytes"))
+                    .isBetween(bytes, 110_000L);
+            assertThat(Scrape.of(watched.management.monitoring())).containsPattern("\nngrid_log_bytes 10\\d{4}\\.0");
+            assertThat(run(watched.management, "ngrid:status")).containsPattern("Log size +\\| 10\\d{4} bytes");
+            assertThat(run(watched.management, "ngrid:status --json")).containsPattern("\"log_bytes\" ?: ?10\\d{4}");
         }
     }
 

@@ -133,7 +133,7 @@ class ClusterAdviceTest {
     }
 
     private static List<Finding> findings(NGridNode node, String code) {
-        try (ManagementService management = new ManagementService((NodeView) node, List::of)) {
+        try (ManagementService management = new ManagementService((NodeView) node)) {
             return management.monitoring().allFindings().stream()
                     .filter(finding -> finding.code().equals(code))
                     .toList();
@@ -179,7 +179,7 @@ class ClusterAdviceTest {
             nodes.stop(1);
             nodes.stop(3);
             String advice;
-            try (ManagementService management = new ManagementService((NodeView) nodes.node(2), List::of)) {
+            try (ManagementService management = new ManagementService((NodeView) nodes.node(2))) {
                 advice = eventually()
                         .until(
                                 () -> management.monitoring().allFindings().stream()
@@ -294,13 +294,13 @@ class ClusterAdviceTest {
     }
 
     private static String run(NGridNode node, String line) throws Exception {
-        try (ManagementService management = new ManagementService((NodeView) node, List::of)) {
+        try (ManagementService management = new ManagementService((NodeView) node)) {
             return OperatorShell.run(management, line);
         }
     }
 
     private static String refusal(NGridNode node, String line) {
-        try (ManagementService management = new ManagementService((NodeView) node, List::of)) {
+        try (ManagementService management = new ManagementService((NodeView) node)) {
             return OperatorShell.refusal(management, line);
         }
     }

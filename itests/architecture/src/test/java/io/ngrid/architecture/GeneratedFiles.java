@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files that are derived from the tables of settings and operations, with the content that they should have. */
+/** The files that are derived from the tables of settings, operations, findings and figures, with the content that they should have. */
 final class GeneratedFiles {
     static final String ETC = "features/src/main/etc/";
 
@@ -18,6 +18,7 @@ final class GeneratedFiles {
         GeneratedFiles generated = new GeneratedFiles();
         new SettingsGenerator(generated).generate();
         new RolesGenerator(generated).generate();
+        new StatusGenerator(generated).generate();
         return generated.files;
     }
 

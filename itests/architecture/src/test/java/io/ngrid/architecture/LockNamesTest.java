@@ -7,7 +7,7 @@ import io.ngrid.api.DistributedLock;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.management.service.FindingTexts;
+import io.ngrid.management.findings.FindingTexts;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.spi.FeatureLevel;
@@ -40,7 +40,7 @@ class LockNamesTest {
     @Test
     void theShellListsThemAndBreaksThemAsAFindingAdvises() throws Exception {
         try (NGridNode node = start(FeatureLevel.LATEST);
-                ManagementService management = new ManagementService((NodeView) node, List::of)) {
+                ManagementService management = new ManagementService((NodeView) node)) {
             for (String name : List.of(
                     "order:4711", "it's \"$HOME\" (a|b); \\n", "é€ ${x} [y] <z>", "a: b/c", "%(1)", " c:\\users\\")) {
                 try (HeldLock held = node.lock(name, DistributedLock.MAX_LEASE).acquire()) {

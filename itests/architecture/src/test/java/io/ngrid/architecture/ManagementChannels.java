@@ -7,7 +7,7 @@ import io.ngrid.console.WebConsole;
 import io.ngrid.console.auth.OriginPolicy;
 import io.ngrid.console.http.Request;
 import io.ngrid.console.http.Response;
-import io.ngrid.management.jmx.ManagementComponent;
+import io.ngrid.management.osgi.ManagementComponent;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.Management;
@@ -82,7 +82,7 @@ final class ManagementChannels implements AutoCloseable {
     private final Map<String, Class<?>> commands = new TreeMap<>();
 
     ManagementChannels(NodeView view, ClientGateway gateway) throws IOException, ClassNotFoundException {
-        service = new ManagementService(view, List::of);
+        service = new ManagementService(view);
         service.addGateway(gateway, "");
         console = new WebConsole(
                 () -> Optional.of(service),

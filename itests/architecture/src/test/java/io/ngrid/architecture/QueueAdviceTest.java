@@ -86,7 +86,7 @@ class QueueAdviceTest {
                 .dataDirectory(directory.resolve("data"))
                 .build());
         opened.push(node);
-        management = new ManagementService((NodeView) node, List::of);
+        management = new ManagementService((NodeView) node);
         opened.push(management);
         monitoring = FastMonitoring.of((NodeView) node);
         queue("unrelated").add("kept");

@@ -58,7 +58,7 @@ class ScheduleConditionsTest {
                                 () -> wrongClocks.getOrDefault(config.nodeId().value(), now)))
                 .start()
                 .awaitReady();
-        management = new ManagementService((NodeView) cluster.node(1), List::of);
+        management = new ManagementService((NodeView) cluster.node(1));
     }
 
     @Test
@@ -92,7 +92,7 @@ class ScheduleConditionsTest {
         management.close();
         cluster.stop(1);
         ((Schedules.Host) cluster.node(2)).schedules().runNow(NAME);
-        management = new ManagementService((NodeView) cluster.start(1), List::of);
+        management = new ManagementService((NodeView) cluster.start(1));
         assertThat(run("list")).contains("2027-01-14T13:00");
 
         cluster.stop(2);

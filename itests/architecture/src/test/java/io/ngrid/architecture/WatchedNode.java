@@ -59,7 +59,7 @@ final class WatchedNode implements AutoCloseable {
                 new CoreReplicationFactory(),
                 overriding(StorageFactory.class, new NqueueStorageFactory(), Map.of("disk", () -> sized)));
         view = (NodeView) node;
-        management = new ManagementService(view, List::of);
+        management = new ManagementService(view);
     }
 
     private static <T> T overriding(Class<T> type, T target, Map<String, Supplier<Object>> results) {
@@ -103,7 +103,11 @@ final class WatchedNode implements AutoCloseable {
     }
 
     List<String> findings(String code) {
-        return management.monitoring().allFindings().stream()
+        List<Finding> all = management.monitoring().allFindings();
+        assertThat(all)
+                .as("placeholders in the advice")
+                .noneMatch(finding -> finding.advice().matches(".*\\{[a-z]+}.*"));
+        return all.stream()
                 .filter(finding -> finding.code().equals(code))
                 .map(Finding::name)
                 .toList();

@@ -129,7 +129,8 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
 
     private Audit audit(String user) {
         return new Audit(
-                parts.management::audit, new Actor(user, hasProvenance() ? Actor.Channel.AMQP : Actor.Channel.JAVA));
+                parts.management.auditTrail::audit,
+                new Actor(user, hasProvenance() ? Actor.Channel.AMQP : Actor.Channel.JAVA));
     }
 
     private boolean hasProvenance() {

@@ -4,6 +4,7 @@ import io.ngrid.api.DistributedLock;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
+import io.ngrid.node.backup.SavedContent;
 import io.ngrid.node.backup.ScheduledBackups;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.CatalogClient;
@@ -15,6 +16,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.management.FailingListeners;
 import io.ngrid.node.management.ManagementAgent;
 import io.ngrid.node.schedule.MedianClock;
 import io.ngrid.node.schedule.ScheduleStore;
@@ -104,11 +106,13 @@ final class NodeParts implements ScheduledBackups.Host {
                 engine,
                 client,
                 locks::overdueSingletons,
-                listenerThreads,
-                keyChecks,
                 scheduler,
                 scheduledBackups == null ? () -> BackupStatus.OFF : scheduledBackups::status,
+                directory -> SavedContent.mayExist(storage, directory),
                 savesEvents);
+        management.ownConditions.add(status -> FailingListeners.of(listenerThreads));
+        management.ownConditions.add(status -> keyChecks.conditions());
+        management.ownConditions.add(status -> scheduler.conditions());
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }
@@ -165,7 +169,7 @@ final class NodeParts implements ScheduledBackups.Host {
      */
     Application application(String user, String bundle) {
         return new Application(
-                new Audit(management::audit, new Actor(user, Actor.Channel.JAVA)),
+                new Audit(management.auditTrail::audit, new Actor(user, Actor.Channel.JAVA)),
                 queue -> management.consumers.of(queue, bundle, System::nanoTime));
     }
 

@@ -24,12 +24,15 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.ElementStore;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.LatencyHistogram;
@@ -61,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
 final class RunningNode extends NodeHandle
-        implements NodeView, ListenerHost, BundleAware, Scheduler.Host, Schedules.Host {
+        implements NodeView, ListenerHost, BundleAware, ConditionHost, Scheduler.Host, Schedules.Host {
     /** Maximum time that {@link #statusNow} waits for an up-to-date status. */
     private static final long STATUS_TIMEOUT_NANOS = 1_000_000_000L;
 
@@ -98,6 +101,11 @@ final class RunningNode extends NodeHandle
     @Override
     public Optional<String> whyNeeded() {
         return new StopCheck(parts.engine.operations(), parts.config.heartbeat(), this::reports).whyNeeded();
+    }
+
+    @Override
+    public Map<Figure, Long> figures() {
+        return parts.engine.figures();
     }
 
     @Override
@@ -301,7 +309,17 @@ final class RunningNode extends NodeHandle
 
     @Override
     public void reportProblems(Supplier<List<ContainerProblem>> problems) {
-        parts.management.reportProblems(problems);
+        parts.management.ownConditions.setContainer(problems);
+    }
+
+    @Override
+    public void reportConditions(Supplier<List<NodeCondition>> source) {
+        parts.management.ownConditions.setManagement(source);
+    }
+
+    @Override
+    public Map<String, List<NodeCondition>> conditions() {
+        return parts.management.conditions();
     }
 
     @Override
@@ -326,12 +344,12 @@ final class RunningNode extends NodeHandle
 
     @Override
     public void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {
-        parts.management.completeConsumers(completion);
+        parts.management.ownReport.completeConsumers(completion);
     }
 
     @Override
     public void reportPolicies(Supplier<String> digest) {
-        parts.management.reportPolicies(digest);
+        parts.management.ownReport.reportPolicies(digest);
     }
 
     @Override
@@ -341,12 +359,12 @@ final class RunningNode extends NodeHandle
 
     @Override
     public List<ClusterEvent> events() {
-        return parts.management.events();
+        return parts.management.auditTrail.events();
     }
 
     @Override
     public void audit(Actor actor, String action, String target, boolean succeeded, String result) {
-        parts.management.audit(actor, action, target, succeeded, result);
+        parts.management.auditTrail.audit(actor, action, target, succeeded, result);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -110,6 +111,11 @@ class ForceRecoverTest {
         assertThat(Files.readString(directory.resolve("node-3/recovered")))
                 .contains("of cluster " + before, "by ngrid:force-recover");
         assertThat(directory.resolve("node-3/given-up/" + before + "/identity")).exists();
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(((ConditionHost) view(3)).conditions().get("node-3"))
+                                .anyMatch(condition ->
+                                        condition.advice().endsWith("ngrid:kept-files-delete given-up/" + before)));
 
         nodes.start(2); // with its old data
         await().atMost(TIMEOUT)

@@ -25,6 +25,7 @@ import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ScheduleFormat;
 import io.ngrid.spi.election.ElectionFactory;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.storage.StorageFactory;
@@ -32,7 +33,6 @@ import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.ScheduleView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
-import io.ngrid.spi.view.SetupProblem;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.TestCluster;
 import java.io.IOException;
@@ -135,7 +135,7 @@ class SchedulesTest {
     }
 
     private List<String> problems() {
-        return node.scheduler().problems().map(SetupProblem::detail).toList();
+        return node.scheduler().conditions().map(NodeCondition::summary).toList();
     }
 
     @ParameterizedTest

@@ -21,8 +21,8 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Schedule;
 import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.view.Schedules;
-import io.ngrid.spi.view.SetupProblem;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.charset.StandardCharsets;
@@ -164,9 +164,9 @@ class StartBeforePeersTest {
         await("the schedule is blocked")
                 .until(() -> ((Scheduler.Host) node)
                         .scheduler()
-                        .problems()
-                        .anyMatch(problem -> problem.kind() == SetupProblem.Kind.SCHEDULE_BLOCKED
-                                && problem.detail().contains("position")));
+                        .conditions()
+                        .anyMatch(problem -> problem.is(FindingType.SCHEDULE_BLOCKED)
+                                && problem.summary().contains("position")));
         assertThat(node.queue("orders", kryo(Order.class, Invoice.class))).isEmpty();
     }
 

@@ -6,6 +6,7 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.UnfinishedException;
@@ -38,7 +39,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     /** Name of the file that identifies the sender and the snapshot until it is installed. */
     static final String SOURCE = "source";
 
-    private static final String UNCONFIRMED = "unconfirmed";
+    private static final String UNCONFIRMED = KeptCopy.Origin.UNCONFIRMED.prefix();
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceivedSnapshot.class);
 

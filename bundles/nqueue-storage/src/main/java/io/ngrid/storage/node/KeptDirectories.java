@@ -6,6 +6,7 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.KeptCopy;
+import io.ngrid.spi.storage.KeptCopy.Origin;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
@@ -15,9 +16,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The subdirectories {@code kept-*}, which hold the files that a node had before its refills [D2]. Older releases ignore them. */
+/** The subdirectories of {@linkplain KeptCopy kept files}. A refill creates those named {@code kept-*} [D2], which older releases ignore. */
 final class KeptDirectories {
-    private static final String PREFIX = "kept-";
+    private static final String PREFIX = Origin.REFILL.prefix();
 
     /** The log abbreviates storage IDs to this length. */
     private static final int ID_LENGTH = 8;
@@ -55,11 +56,27 @@ final class KeptDirectories {
     static List<KeptCopy> list(Disk disk) throws IOException {
         List<KeptCopy> copies = new ArrayList<>();
         for (String name : disk.list("")) {
-            if (isKept(name) && disk.exists(group(name))) {
-                copies.add(new KeptCopy(name, cluster(disk, name)));
+            if (isKept(name)) {
+                addIfDataDirectory(disk, name, Origin.REFILL, copies);
+            } else if (name.startsWith(Origin.SETUP.prefix())) {
+                addIfDataDirectory(disk, name, Origin.SETUP, copies);
+            } else if (name.equals(Origin.RECOVERY.prefix())) {
+                for (String cluster : disk.list(name)) {
+                    addIfDataDirectory(disk, Segments.path(name, cluster), Origin.RECOVERY, copies);
+                }
+            } else if (name.equals(Origin.UNCONFIRMED.prefix())
+                    && !disk.list(name).isEmpty()) {
+                copies.add(new KeptCopy(name, Origin.UNCONFIRMED, null));
             }
         }
         return List.copyOf(copies);
+    }
+
+    private static void addIfDataDirectory(Disk disk, String path, Origin origin, List<KeptCopy> copies)
+            throws IOException {
+        if (disk.list(path).contains(NodeGroup.DIRECTORY)) {
+            copies.add(new KeptCopy(path, origin, cluster(disk, path)));
+        }
     }
 
     private static @Nullable ClusterId cluster(Disk disk, String directory) {
@@ -82,7 +99,7 @@ final class KeptDirectories {
                                     ? "; use the node that ngrid:findings names"
                                     : "; it has " + String.join(", ", names)));
         }
-        if (!disk.isLink(directory)) {
+        if (!disk.isLink(directory) && disk.exists(group(directory))) {
             deleteInSteps(disk, group(directory), onFile);
             StorageFailures.forceDirectory(disk, directory);
         }

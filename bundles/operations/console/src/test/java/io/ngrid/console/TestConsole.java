@@ -10,9 +10,11 @@ import io.ngrid.console.auth.OriginPolicy;
 import io.ngrid.console.http.Request;
 import io.ngrid.console.http.Requests;
 import io.ngrid.console.http.Response;
+import io.ngrid.management.operations.Container;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.settings.RefusedFiles.Refusal;
 import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,9 +49,15 @@ final class TestConsole implements AutoCloseable {
 
     TestConsole(NGridConfig config) {
         node = NGridNodes.start(config);
-        service = new ManagementService((NodeView) node, () -> {
-            findingComputations.incrementAndGet(); // each one asks for the refused files
-            return List.of();
+        service = new ManagementService((NodeView) node, new Container() {
+            @Override
+            public List<Refusal> refusals() {
+                // Each computation asks for the refused files, and so does the node for its report.
+                if (!Thread.currentThread().getName().endsWith("-management")) {
+                    findingComputations.incrementAndGet();
+                }
+                return List.of();
+            }
         });
         management = Optional.of(service);
         console = new WebConsole(

@@ -1,6 +1,7 @@
 package io.ngrid.management;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -209,6 +210,9 @@ public interface NodeMXBean {
             unit = "bytes")
     long getCopyBytes();
 
+    @Description("Further measurements of this node, by the names of their metrics without the prefix ngrid_.")
+    Map<String, Long> getFigures();
+
     @Description("Name of the last good scheduled backup in this node's backup.directory; empty if there is none.")
     String getLastBackup();
 
@@ -302,7 +306,7 @@ public interface NodeMXBean {
                     String confirmation);
 
     @Description(
-            "WARNING: can lose data. Deletes files that this node has kept from before a refill, which may be the last copy of some data.")
+            "WARNING: can lose data. Deletes files that this node has kept, for example from before a refill, which may be the last copy of some data.")
     String deleteKeptFiles(@Description("The subdirectory that the finding files-kept names.") String directory);
 
     @Description("Progress of the running restore or import operation; empty if none is running.")

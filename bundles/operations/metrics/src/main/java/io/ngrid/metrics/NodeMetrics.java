@@ -35,6 +35,7 @@ final class NodeMetrics {
                 monitoring.refusedFiles().size());
         findings(monitoring.allFindings(), out);
         log(status, out);
+        monitoring.figures().forEach((figure, value) -> out.gauge(figure.key(), figure.description(), value));
         monitoring.nodes().stream().filter(NodeSummary::local).forEach(node -> resources(node, out));
         certificates(monitoring, out);
         peers(status, out);

@@ -143,12 +143,9 @@ class MetricsServletTest {
                 List.of(),
                 List.of(),
                 List.of());
-        management = new ManagementService(
-                Exchange.proxy(
-                        NodeView.class,
-                        (self, call, arguments) ->
-                                call.getName().equals("status") ? failed : call.invoke(node, arguments)),
-                List::of);
+        management = new ManagementService(Exchange.proxy(
+                NodeView.class,
+                (self, call, arguments) -> call.getName().equals("status") ? failed : call.invoke(node, arguments)));
         servlet.management = management;
         assertThat(get("/live").status).isEqualTo(200);
         assertThat(get("/ready").status).isEqualTo(503);
@@ -437,7 +434,7 @@ class MetricsServletTest {
     }
 
     private NGridNode watch(NGridNode node) {
-        management = new ManagementService((NodeView) node, List::of);
+        management = new ManagementService((NodeView) node);
         servlet.management = management;
         return node;
     }

@@ -1,5 +1,6 @@
 package io.ngrid.shell;
 
+import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.view.HealthCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         name = "check",
         description = "Runs health checks and prints an OK or FAIL line for each; fails if any check fails")
 public final class CheckCommand extends ReportCommand {
-    private static final Set<String> DAMAGE = Set.of("element-damaged", "storage-unrepairable");
+    private static final Set<String> DAMAGE =
+            Set.of(FindingType.ELEMENT_DAMAGED.code(), FindingType.STORAGE_UNREPAIRABLE.code());
 
     @Option(name = "--ready", description = "Check only whether this node can serve calls")
     private boolean ready;

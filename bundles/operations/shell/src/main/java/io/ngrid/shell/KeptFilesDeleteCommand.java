@@ -8,7 +8,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "kept-files-delete",
-        description = "Deletes files that this node has kept from before a refill")
+        description = "Deletes files that this node has kept, for example from before a refill")
 public final class KeptFilesDeleteCommand extends ConfirmedCommand {
     @Argument(
             index = 0,

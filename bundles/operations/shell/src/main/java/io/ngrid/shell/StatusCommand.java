@@ -37,6 +37,12 @@ public final class StatusCommand extends TableCommand {
         if (!olderNodes.isEmpty()) {
             table.row("Level waits", olderNodes);
         }
+        Map<String, Long> figures = new LinkedHashMap<>();
+        monitoring().figures().forEach((figure, value) -> {
+            figures.put(figure.key(), value);
+            StatusTable.addFigure(table, figure, value);
+        });
+        json.put("figures", figures);
         gateways.forEach(gateway -> table.row("Gateway", gateway.describe()));
         if (isForTerminal(out) && !isJson()) {
             StatusVerdict.lines(

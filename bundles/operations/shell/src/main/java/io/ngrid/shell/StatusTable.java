@@ -7,6 +7,7 @@ import static io.ngrid.shell.Formats.orDash;
 
 import io.ngrid.spi.Units;
 import io.ngrid.spi.view.BackupStatus;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.QueueResources;
 import java.util.List;
@@ -99,6 +100,15 @@ final class StatusTable {
         long copyBytes = status.disk().copyBytes();
         table.row("Copy size", new Cell(copyBytes + " bytes", bytes(copyBytes).terminal()));
         table.row("Last backup", lastBackup(backups));
+    }
+
+    static void addFigure(Table table, Figure figure, long value) {
+        table.row(
+                figure.label(),
+                switch (figure.unit()) {
+                    case BYTES -> new Cell(value + " bytes", bytes(value).terminal());
+                    case COUNT -> Cell.of(value);
+                });
     }
 
     private static Cell lastBackup(BackupStatus backups) {

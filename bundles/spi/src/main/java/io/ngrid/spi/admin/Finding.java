@@ -1,8 +1,12 @@
 package io.ngrid.spi.admin;
 
+import io.ngrid.spi.finding.FindingType;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,11 +20,57 @@ import java.util.Set;
  */
 public record Finding(
         Severity severity, String code, Subject subject, String name, String summary, String advice, long sequence) {
+    /** The most severe findings come first, and then those of the highest rank. A code of a later release has the lowest rank. */
+    public static final Comparator<Finding> BY_URGENCY = Comparator.comparing(Finding::severity)
+            .thenComparingInt(finding ->
+                    FindingType.of(finding.code()).map(FindingType::ordinal).orElse(Integer.MAX_VALUE))
+            .thenComparing(Finding::code);
+
     private static final int MAX_LISTED = 100;
 
     /** Creates a finding that concerns no single element. */
     public Finding(Severity severity, String code, Subject subject, String name, String summary, String advice) {
         this(severity, code, subject, name, summary, advice, -1);
+    }
+
+    /** Creates a finding with the severity and advice of its type. */
+    public static Finding of(FindingType type, Subject subject, String name, String summary) {
+        return of(type, subject, name, summary, Map.of());
+    }
+
+    /**
+     * Creates a finding whose advice has placeholders.
+     *
+     * @param values those other than {@code name}
+     */
+    public static Finding of(
+            FindingType type, Subject subject, String name, String summary, Map<String, String> values) {
+        Map<String, String> all = new HashMap<>(values);
+        all.put("name", name);
+        return new Finding(
+                type.isCritical() ? Severity.CRITICAL : Severity.WARNING,
+                type.code(),
+                subject,
+                name,
+                summary,
+                type.advice(all));
+    }
+
+    public boolean is(FindingType type) {
+        return code.equals(type.code());
+    }
+
+    public Finding withAdvice(String other) {
+        return new Finding(severity, code, subject, name, summary, other, sequence);
+    }
+
+    public Finding withSequence(long element) {
+        return new Finding(severity, code, subject, name, summary, advice, element);
+    }
+
+    /** Returns the early stage of a critical finding. */
+    public Finding asWarning() {
+        return new Finding(Severity.WARNING, code, subject, name, summary, advice, sequence);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.ngrid.spi.admin;
 
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
@@ -9,6 +10,7 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.ScheduleView;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Observations of the cluster from this node. Only {@link #statusNow} and {@link #mayStop} block. */
@@ -17,6 +19,13 @@ public interface Monitoring {
     NodeStatus status();
     /** See {@link io.ngrid.spi.view.NodeView#statusNow}. Later calls of the other methods are at least as recent. */
     NodeStatus statusNow();
+    /**
+     * See {@link io.ngrid.spi.view.NodeView#figures}.
+     *
+     * @since 1.11
+     */
+    Map<Figure, Long> figures();
+
     /** The health checks, always in the same order. That of the gateways exists only if the node has one. */
     List<HealthCheck> checks();
     /** The checks that determine whether this node can serve calls. Dead letters are not among them. */

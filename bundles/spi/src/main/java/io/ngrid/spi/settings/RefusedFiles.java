@@ -1,11 +1,12 @@
 package io.ngrid.spi.settings;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Dictionary;
 import java.util.HashMap;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
@@ -13,18 +14,24 @@ import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 
 /**
- * Publishes rejected configurations to the management and shell bundles. Each rejection is a service with two
- * properties, so that bundles with separate copies of this class can interoperate.
+ * Publishes rejected configurations to the management and shell bundles. Each rejection is a service with
+ * string properties, so that bundles with separate copies of this class can interoperate.
  */
 public final class RefusedFiles {
-    /** The start of a reason that concerns a listener service instead of a file. */
-    public static final String LISTENER = "listener ";
+    /** What was rejected. */
+    public enum Cause {
+        /** A file with invalid content. */
+        FILE,
+        /** The configuration that Karaf has kept of a deleted file. */
+        DELETED_FILE,
+        /** A listener service. */
+        LISTENER,
+        /** An installation that has two releases. */
+        TWO_RELEASES
+    }
 
-    /** The start of a reason that concerns the installation instead of a file. */
-    public static final String TWO_RELEASES = "Karaf has installed two releases of NGrid, ";
-
-    /** The part of a reason that follows the name of a deleted file, whose configuration Karaf has kept. */
-    public static final String DELETED = " no longer exists, ";
+    /** A rejection. */
+    public record Refusal(Cause cause, String reason) {}
 
     /**
      * A property of any service whose owner has refused an edit of its file, and reports that itself. Its value is the reason. A restart of the
@@ -33,6 +40,7 @@ public final class RefusedFiles {
     public static final String EDIT = "ngrid.refused.edit";
 
     private static final String PID = "ngrid.refused.pid";
+    private static final String CAUSE = "ngrid.refused.cause";
     private static final String REASON = "ngrid.refused.reason";
 
     private final BundleContext bundle;
@@ -48,13 +56,18 @@ public final class RefusedFiles {
     }
 
     /**
-     * Publishes a rejection.
+     * Publishes the rejection of a file.
      *
      * @param pid the configuration's PID, or another unique ID
      * @param reason names the file, the problem, and the settings in effect instead
      */
-    public synchronized void refuse(String pid, String reason) {
-        Dictionary<String, Object> properties = new Hashtable<>(Map.of(PID, pid, REASON, reason));
+    public void refuse(String pid, String reason) {
+        refuse(pid, Cause.FILE, reason);
+    }
+
+    /** Like {@link #refuse(String, String)}, for any cause. */
+    public synchronized void refuse(String pid, Cause cause, String reason) {
+        Dictionary<String, Object> properties = new Hashtable<>(Map.of(PID, pid, CAUSE, cause.name(), REASON, reason));
         ServiceRegistration<?> existing = refused.get(pid);
         if (existing == null) {
             refused.put(pid, bundle.registerService(new String[] {String.class.getName()}, reason, properties));
@@ -83,18 +96,18 @@ public final class RefusedFiles {
      * @return the reason, or null if it was not rejected
      */
     public static @Nullable String reason(BundleContext context, String pid) {
-        List<String> reasons = reasons(context, "(" + PID + "=" + pid + ")");
-        return reasons.isEmpty() ? null : reasons.get(0);
+        List<Refusal> found = find(context, "(" + PID + "=" + pid + ")");
+        return found.isEmpty() ? null : found.get(0).reason();
     }
 
     /**
      * Lists all rejections.
      *
      * @param context any bundle
-     * @return the reasons, sorted
+     * @return the rejections, sorted by their reasons
      */
-    public static List<String> reasons(BundleContext context) {
-        return reasons(context, "(" + PID + "=*)");
+    public static List<Refusal> all(BundleContext context) {
+        return find(context, "(" + PID + "=*)");
     }
 
     /**
@@ -112,15 +125,22 @@ public final class RefusedFiles {
         }
     }
 
-    private static List<String> reasons(BundleContext context, String filter) {
+    private static List<Refusal> find(BundleContext context, String filter) {
         try {
-            List<String> reasons = new ArrayList<>();
-            for (ServiceReference<String> reference : context.getServiceReferences(String.class, filter)) {
-                reasons.add(String.valueOf(reference.getProperty(REASON)));
-            }
-            return reasons.stream().sorted().toList();
+            return context.getServiceReferences(String.class, filter).stream()
+                    .map(each -> new Refusal(cause(each.getProperty(CAUSE)), String.valueOf(each.getProperty(REASON))))
+                    .sorted(Comparator.comparing(Refusal::reason))
+                    .toList();
         } catch (InvalidSyntaxException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    /** A bundle of another release may name no cause, or an unknown one. */
+    private static Cause cause(@Nullable Object name) {
+        return Stream.of(Cause.values())
+                .filter(cause -> cause.name().equals(name))
+                .findAny()
+                .orElse(Cause.FILE);
     }
 }

@@ -41,6 +41,16 @@ public interface NodeView {
     }
 
     /**
+     * The figures that were measured together with the latest {@link #status}. Does not block.
+     *
+     * @return the values in the order of their declaration; a node that has no log has none
+     * @since 1.11
+     */
+    default Map<Figure, Long> figures() {
+        return Map.of();
+    }
+
+    /**
      * Tells whether this node may stop now. It may if it does not vote, or if enough other voters are healthy, connected and up to date.
      *
      * @return why writes would stop or stall without this node; empty if it may stop
@@ -419,9 +429,9 @@ public interface NodeView {
     }
 
     /**
-     * Deletes files that this node has kept from before a refill, although they may have the last copy of some data [D2]. Blocks until they are gone.
+     * Deletes files that this node has kept, for example from before a refill, although they may have the last copy of some data [D2]. Blocks until they are gone.
      *
-     * @param directory a {@link KeptFiles#directory} of this node
+     * @param directory a {@link KeptFiles#directory} of this node, or another that its finding {@code files-kept} names
      * @return a description of the result
      * @throws IllegalArgumentException if this node keeps no such files
      * @throws IllegalStateException if a deletion is in progress

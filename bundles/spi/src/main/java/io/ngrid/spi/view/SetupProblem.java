@@ -36,8 +36,6 @@ public record SetupProblem(Kind kind, String subject, String name, String detail
         /** The clocks of the nodes differ, or a schedule omits occurrences that it has offered before a clock was set back. */
         SCHEDULE_CLOCK,
         /** No other member of the cluster answers at the addresses in the node's {@code peers}. */
-        PEERS_OUTDATED,
-        /** On the leader: the named learner lacks entries that are no longer retained. */
-        LEARNER_BEHIND
+        PEERS_OUTDATED
     }
 }

@@ -1,5 +1,8 @@
 package io.ngrid.management.service;
 
+import io.ngrid.management.findings.FileChecks;
+import io.ngrid.management.findings.Thresholds;
+import io.ngrid.management.status.Gateways;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.view.NodeView;
 import java.time.Clock;

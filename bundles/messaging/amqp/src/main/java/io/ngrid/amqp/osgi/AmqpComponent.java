@@ -6,7 +6,7 @@ import io.ngrid.api.ClientGateway;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
@@ -202,7 +202,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     }
 
     /** The warnings end when the JMS bundles stop. */
-    private List<Warning> loginWarnings() {
+    private List<NodeCondition> loginWarnings() {
         Running current = running;
         return current == null || current.reference().getUsingBundles() == null
                 ? List.of()

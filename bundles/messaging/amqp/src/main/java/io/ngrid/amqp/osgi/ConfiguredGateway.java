@@ -4,6 +4,7 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.PolicyHolder;
@@ -19,10 +20,10 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
     private volatile Optional<AmqpConfig> config = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
 
-    private final Supplier<List<Warning>> loginWarnings;
+    private final Supplier<List<NodeCondition>> loginWarnings;
     private final UndeliveredEdits edits;
 
-    ConfiguredGateway(Supplier<List<Warning>> loginWarnings, UndeliveredEdits edits) {
+    ConfiguredGateway(Supplier<List<NodeCondition>> loginWarnings, UndeliveredEdits edits) {
         this.edits = edits;
         this.loginWarnings = loginWarnings;
     }

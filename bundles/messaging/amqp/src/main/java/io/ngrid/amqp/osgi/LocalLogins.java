@@ -7,7 +7,8 @@ import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.server.CallerThreads;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -43,13 +44,14 @@ final class LocalLogins implements Function<Set<String>, URI>, BiPredicate<Strin
     }
 
     /** Both JMS bundles read the same file, so the last login that was granted represents both. */
-    List<Warning> warnings() {
+    List<NodeCondition> warnings() {
         return rolesAreEmpty && !config.strictAccess()
-                ? List.of(new Warning(
-                        "access-not-strict",
-                        "The JMS connection factories have the role admin only because roles is empty in io.ngrid.jms.cfg.",
-                        "Add the line roles = admin, or other roles, to etc/io.ngrid.jms.cfg. Then set strict.access = true in etc/"
-                                + AmqpFile.NAME + ", which refuses an empty value."))
+                ? List.of(NodeCondition.of(
+                                FindingType.ACCESS_NOT_STRICT,
+                                "The JMS connection factories have the role admin only because roles is empty in io.ngrid.jms.cfg.")
+                        .withAdvice(
+                                "Add the line roles = admin, or other roles, to etc/io.ngrid.jms.cfg. Then set strict.access = true in etc/"
+                                        + AmqpFile.NAME + ", which refuses an empty value."))
                 : List.of();
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.amqp.server;
 
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,21 +35,20 @@ final class AccessNotices {
         }
     }
 
-    synchronized Optional<Warning> warning() {
+    synchronized Optional<NodeCondition> warning() {
         if (items == 0) {
             return Optional.empty();
         }
         String lines = patterns.entrySet().stream()
                 .map(line -> "\"" + line.getKey() + " = " + String.join(", ", line.getValue()) + "\"")
                 .collect(Collectors.joining(" and "));
-        return Optional.of(new Warning(
-                "access-not-strict",
-                "AMQP clients have done what strict.access = true would refuse.",
-                (lines.isEmpty()
-                                ? ""
-                                : "To keep allowing it, put " + lines
-                                        + " into etc/io.ngrid.amqp.cfg, in place of any line with the same key in either case. ")
-                        + notes.stream().map(note -> "Note that " + note + ". ").collect(Collectors.joining())
-                        + "Then set strict.access = true."));
+        String remedy = (lines.isEmpty()
+                        ? ""
+                        : "To keep allowing it, put " + lines
+                                + " into etc/io.ngrid.amqp.cfg, in place of any line with the same key in either case. ")
+                + notes.stream().map(note -> "Note that " + note + ". ").collect(Collectors.joining());
+        return Optional.of(NodeCondition.of(
+                        FindingType.ACCESS_NOT_STRICT, "AMQP clients have done what strict.access = true would refuse.")
+                .withAdvice(FindingType.ACCESS_NOT_STRICT.advice(Map.of("remedy", remedy))));
     }
 }

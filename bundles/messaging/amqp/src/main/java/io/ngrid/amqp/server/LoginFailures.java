@@ -1,7 +1,8 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.api.Printable;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,23 +39,18 @@ final class LoginFailures {
         outage = failure == null ? null : new Failure(clock.getAsLong(), Printable.value(failure));
     }
 
-    synchronized List<Warning> warnings() {
-        List<Warning> found = new ArrayList<>();
+    synchronized List<NodeCondition> warnings() {
+        List<NodeCondition> found = new ArrayList<>();
         if (latest.size() == REPEATED && isRecent(latest.getFirst())) {
-            found.add(
-                    new Warning(
-                            "logins-failing",
-                            "At least " + REPEATED + " AMQP logins have failed within " + WINDOW.toMinutes()
-                                    + " minutes, the last for "
-                                    + latest.getLast().description() + ".",
-                            "Correct that client's credentials or roles, or block its address if you do not know it. The log lists more attempts."));
+            found.add(NodeCondition.of(
+                    FindingType.LOGINS_FAILING,
+                    "At least " + REPEATED + " AMQP logins have failed within " + WINDOW.toMinutes()
+                            + " minutes, the last for "
+                            + latest.getLast().description() + "."));
         }
         if (outage != null && isRecent(outage)) {
-            found.add(
-                    new Warning(
-                            "realm-unavailable",
-                            "The AMQP server cannot check passwords: " + outage.description(),
-                            "Restore the realm's source of users. Until then, open connections stay, and new ones get a temporary error."));
+            found.add(NodeCondition.of(
+                    FindingType.REALM_UNAVAILABLE, "The AMQP server cannot check passwords: " + outage.description()));
         }
         return found;
     }

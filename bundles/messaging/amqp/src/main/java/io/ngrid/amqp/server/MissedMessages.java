@@ -1,7 +1,8 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.api.Printable;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -23,15 +24,13 @@ final class MissedMessages {
         return count;
     }
 
-    synchronized Optional<Warning> warning() {
+    synchronized Optional<NodeCondition> warning() {
         if (count == 0 || System.nanoTime() - latestNanos >= WINDOW.toNanos()) {
             return Optional.empty();
         }
-        return Optional.of(new Warning(
-                "messages-missed",
+        return Optional.of(NodeCondition.of(
+                FindingType.MESSAGES_MISSED,
                 "Non-durable subscribers have missed messages within " + WINDOW.toMinutes()
-                        + " minutes, most recently that of " + latest + ".",
-                "If it lags, make it faster or durable, or raise subscriber.backlog.max and check the free memory and disk space."
-                        + " Messages that it has rejected or failed too often count too."));
+                        + " minutes, most recently that of " + latest + "."));
     }
 }

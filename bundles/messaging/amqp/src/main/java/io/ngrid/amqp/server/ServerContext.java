@@ -3,7 +3,7 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.settings.ConfigFile;
@@ -85,7 +85,7 @@ final class ServerContext {
         return localRealm;
     }
 
-    List<Warning> warnings() {
+    List<NodeCondition> warnings() {
         return Stream.of(
                         rules.notices().warning().stream(),
                         events.loginFailures().warnings().stream(),

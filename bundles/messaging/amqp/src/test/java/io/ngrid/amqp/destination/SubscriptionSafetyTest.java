@@ -15,6 +15,7 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.view.NodeView;
@@ -44,7 +45,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
                 .sizeAsLong();
     }
 
-    private static List<GatewayHealth.Warning> warnings(AmqpServer server) {
+    private static List<NodeCondition> warnings(AmqpServer server) {
         return ((GatewayHealth) server).health().warnings();
     }
 

@@ -48,7 +48,7 @@ class OperatorTextsTest extends LinksFixture {
         queue().offer("held");
         assertThat(receiver().addCredit(1).receive(HANG, TimeUnit.MILLISECONDS)).isNotNull();
         NodeView view = (NodeView) cluster.node(1);
-        try (ManagementService service = new ManagementService(view, List::of)) {
+        try (ManagementService service = new ManagementService(view)) {
             service.addGateway(cluster.server(1), "");
             String id = await().until(() -> service.connections(OPERATOR).list("", name), all -> !all.isEmpty())
                     .get(0)
@@ -77,7 +77,7 @@ class OperatorTextsTest extends LinksFixture {
         }
         await().until(() -> queue.deadLetters(0, 10).size() == descriptions.size());
 
-        try (ManagementService service = new ManagementService((NodeView) cluster.node(1), List::of)) {
+        try (ManagementService service = new ManagementService((NodeView) cluster.node(1))) {
             SearchOperations searches = service.searches(OPERATOR);
             String id =
                     searches.start(new Query(name, Set.of(), "", Set.of(), "")).id();
@@ -107,7 +107,7 @@ class OperatorTextsTest extends LinksFixture {
                 .send(org.apache.qpid.protonj2.client.Message.create("plain"))
                 .awaitAccepted();
 
-        try (ManagementService service = new ManagementService((NodeView) cluster.node(1), List::of)) {
+        try (ManagementService service = new ManagementService((NodeView) cluster.node(1))) {
             List<ElementView> elements = service.queues(OPERATOR)
                     .elements(name, ElementState.READY, 0, 9)
                     .elements();
@@ -127,7 +127,7 @@ class OperatorTextsTest extends LinksFixture {
         NodeView view = (NodeView) cluster.node(1);
         view.statusNow();
 
-        try (ManagementService service = new ManagementService(view, List::of)) {
+        try (ManagementService service = new ManagementService(view)) {
             assertThat(service.monitoring().queues())
                     .map(QueueSummary::displayName)
                     .contains("orders/eu", "orders/eu.dlq", "bk/news: all.of\\nit (client shop/1)");
@@ -150,7 +150,7 @@ class OperatorTextsTest extends LinksFixture {
         receiver().addCredit(5);
         awaitInFlight(queue, 5);
 
-        try (ManagementService service = new ManagementService((NodeView) cluster.node(1), List::of)) {
+        try (ManagementService service = new ManagementService((NodeView) cluster.node(1))) {
             QueueOperations queues = service.queues(OPERATOR);
             assertThat(queues.pause(name).text()).startsWith("paused; consumers already hold 5 elements");
             assertThat(queues.deleteElement(name, 7).text()).isEqualTo("deleted");

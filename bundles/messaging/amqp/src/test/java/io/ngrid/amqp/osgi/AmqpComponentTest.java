@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.testkit.OpensslFiles;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
@@ -189,7 +189,9 @@ class AmqpComponentTest {
     @Test
     void emptyRolesMeanAdminWithAWarningUnlessAccessIsStrict() {
         assertThat(logIn(Set.of())).isEqualTo(firstLogin);
-        assertThat(gateway().health().warnings()).extracting(Warning::code).containsExactly("access-not-strict");
+        assertThat(gateway().health().warnings())
+                .extracting(NodeCondition::code)
+                .containsExactly("access-not-strict");
         assertThat(logIn(ADMIN)).isEqualTo(firstLogin);
         assertThat(gateway().health().warnings()).isEmpty();
 

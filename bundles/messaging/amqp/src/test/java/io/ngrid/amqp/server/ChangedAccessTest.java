@@ -11,8 +11,8 @@ import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.GatewayHealth;
-import io.ngrid.spi.gateway.GatewayHealth.Warning;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.Connection;
@@ -92,7 +92,7 @@ class ChangedAccessTest {
 
     private List<String> findings() {
         return ((GatewayHealth) cluster.server(1))
-                .health().warnings().stream().map(Warning::code).toList();
+                .health().warnings().stream().map(NodeCondition::code).toList();
     }
 
     private static void assertEnds(ThrowingCallable use) {

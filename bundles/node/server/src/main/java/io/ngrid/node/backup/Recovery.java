@@ -7,6 +7,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
@@ -49,7 +50,7 @@ public final class Recovery {
     static final String STAGING_DIRECTORY = "recovering";
 
     /** Holds the old files, in one directory per cluster. */
-    static final String GIVEN_UP = "given-up";
+    static final String GIVEN_UP = KeptCopy.Origin.RECOVERY.prefix();
 
     /** Has one line per recovery. */
     static final String RECORD = "recovered";

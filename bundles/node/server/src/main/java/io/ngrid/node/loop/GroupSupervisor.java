@@ -15,6 +15,7 @@ import io.ngrid.node.loop.membership.RefillPolicy;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.repair.IntegrityState;
+import io.ngrid.node.loop.status.Figures;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
@@ -120,7 +121,7 @@ final class GroupSupervisor implements GroupHost {
                 transport == null ? List.of() : transport.peers(),
                 node.proxy(),
                 node.published.state());
-        node.published.publish(status, node.status.catalogVersion());
+        node.published.publish(status, Figures.of(node.group()), node.status.catalogVersion());
         return status;
     }
 

@@ -27,11 +27,13 @@ import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -404,6 +406,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     public String refusedCredentials() {
         Transport transport = node.transport();
         return transport == null ? "" : transport.refusedCredentials();
+    }
+
+    /** The figures of the most recently published status. */
+    public Map<Figure, Long> figures() {
+        return node.published.figures();
     }
 
     /** The most recently published status, or null before the first. */

@@ -367,7 +367,7 @@ public final class NodeOperations {
     }
 
     /**
-     * Deletes files from before a refill in the background, without checking whether they are needed [D2].
+     * Deletes kept files in the background, without checking whether they are needed [D2].
      *
      * @return a message for the operator
      */

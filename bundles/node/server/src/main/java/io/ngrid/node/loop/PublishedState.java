@@ -10,6 +10,7 @@ import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ final class PublishedState {
     private volatile @Nullable GridState state;
     private volatile int level = GridClient.UNKNOWN;
     private volatile @Nullable NodeStatus status;
+    private volatile Map<Figure, Long> figures = Map.of();
     private long catalogVersion;
 
     // The queues and maps of a released state. Without them, their OSGi services would be unregistered until it is
@@ -123,13 +125,18 @@ final class PublishedState {
     }
 
     /** @param catalog see {@link StatusBuilder#catalogVersion} */
-    void publish(NodeStatus next, long catalog) {
+    void publish(NodeStatus next, Map<Figure, Long> measured, long catalog) {
         NodeStatus previous = status;
+        figures = measured;
         status = next;
         if (previous == null || catalog != catalogVersion || StatusBuilder.isSignificantChange(previous, next)) {
             catalogVersion = catalog;
             notifyListeners.run();
         }
+    }
+
+    Map<Figure, Long> figures() {
+        return figures;
     }
 
     void distrust(Distrust cause, String reason) {

@@ -15,10 +15,12 @@ import io.ngrid.spi.view.KeptFiles.Awaited;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +35,12 @@ final class KeptFilesCleaner {
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Not the whole status, which refers to the node's state at that time. */
-    private record Listed(NodeState state, String storageId) {}
+    private record Listed(NodeState state, String storageId, long checkpointIndex) {}
 
     private final NodeId self;
     private final NodeEngine engine;
     private final EventLoopClient client;
+    private final FormerData formerData;
 
     private List<KeptCopy> copies = List.of();
     private @Nullable Listed listedAt;
@@ -48,10 +51,11 @@ final class KeptFilesCleaner {
     private volatile long notBeforeNanos = System.nanoTime();
     private volatile List<KeptFiles> report = List.of();
 
-    KeptFilesCleaner(NodeId self, NodeEngine engine, EventLoopClient client) {
+    KeptFilesCleaner(NodeId self, NodeEngine engine, EventLoopClient client, FormerData formerData) {
         this.self = self;
         this.engine = engine;
         this.client = client;
+        this.formerData = formerData;
         own = new CopyCheck(engine, client);
         others = new CopyQuorum(self);
     }
@@ -91,14 +95,18 @@ final class KeptFilesCleaner {
         var unused = engine.operations().lacksSpace().thenAccept(lacks -> lacksSpace = lacks);
     }
 
-    /** A refill changes the node's state and its storage ID, so a node without kept files need not read its disk in between. */
+    /** A refill changes the node's state and its storage ID, and a snapshot changes its checkpoint. So a node without kept files need not read its disk in between. */
     private void list(NodeStatus status) {
-        Listed now = new Listed(status.state(), status.storageId());
-        if (copies.isEmpty() && now.equals(listedAt)) {
+        Listed now =
+                new Listed(status.state(), status.storageId(), status.applied().checkpointIndex());
+        if (copies.isEmpty() && formerData.conditions().isEmpty() && now.equals(listedAt)) {
             return;
         }
         try {
-            List<KeptCopy> found = engine.keptCopies();
+            Map<Boolean, List<KeptCopy>> byRefill = engine.keptCopies().stream()
+                    .collect(Collectors.partitioningBy(copy -> copy.origin() == KeptCopy.Origin.REFILL));
+            formerData.update(Objects.requireNonNull(byRefill.get(false)));
+            List<KeptCopy> found = Objects.requireNonNull(byRefill.get(true));
             if (!copies.containsAll(found)) { // earlier checks do not cover the writes in a later copy
                 own = new CopyCheck(engine, client);
                 others = new CopyQuorum(self);

@@ -1,6 +1,7 @@
 package io.ngrid.node.management;
 
 import io.ngrid.node.schedule.PeerSchedules;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.NodeReport;
 import java.util.List;
@@ -8,8 +9,17 @@ import java.util.Map;
 
 /** The body of a MANAGEMENT frame. */
 sealed interface Notice {
-    /** The sender's measurements, and the digest of its events. */
-    record Report(NodeReport report, long digest) implements Notice {}
+    /**
+     * The sender's measurements.
+     *
+     * @param conditions all conditions of the sender. A release before 1.11 sends none, and has only the problems in its report
+     * @param digest that of the sender's events
+     */
+    record Report(NodeReport report, List<NodeCondition> conditions, long digest) implements Notice {
+        Report(NodeReport report, long digest) {
+            this(report, List.of(), digest);
+        }
+    }
 
     /** The sender's wall clock. Needs feature level 12. */
     record Clock(long epochMillis) implements Notice {}

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.schedule.PeerSchedules;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.ClusterEvent;
@@ -58,7 +59,7 @@ final class NoticeCodec {
             if (notice instanceof Notice.Report report) {
                 out.u8(REPORT);
                 out.fixed(report.digest());
-                write(out, report.report());
+                write(out, report.report(), report.conditions());
             } else if (notice instanceof Notice.Events events) {
                 out.u8(EVENTS);
                 out.varint(events.entries().size());
@@ -147,7 +148,7 @@ final class NoticeCodec {
         };
     }
 
-    private static void write(ByteWriter out, NodeReport report) {
+    private static void write(ByteWriter out, NodeReport report, List<NodeCondition> conditions) {
         out.string(report.node());
         out.string(report.state().name());
         out.string(report.reason());
@@ -171,7 +172,8 @@ final class NoticeCodec {
             write(out, consumer.handling());
         }
         // Releases before 1.5 neither write nor read the remaining fields.
-        boolean details = !report.policies().isEmpty()
+        boolean details = !conditions.isEmpty()
+                || !report.policies().isEmpty()
                 || report.upgradeMillis() != NodeReport.NO_UPGRADE
                 || !report.impairments().equals(Impairments.NONE)
                 || DamageCodec.isNeeded(report)
@@ -190,11 +192,11 @@ final class NoticeCodec {
             report.consumers().forEach(consumer -> out.varint(consumer.remote()));
         }
         if (details) {
-            writeDetails(out, report);
+            writeDetails(out, report, conditions);
         }
     }
 
-    private static void writeDetails(ByteWriter out, NodeReport report) {
+    private static void writeDetails(ByteWriter out, NodeReport report, List<NodeCondition> conditions) {
         for (ConsumerReport consumer : report.consumers()) {
             out.varint(consumer.held());
             out.varint(consumer.longestSequence());
@@ -207,7 +209,7 @@ final class NoticeCodec {
             out.string(problem.name());
             out.string(problem.detail());
         }
-        boolean backups = !report.backups().equals(BackupStatus.OFF);
+        boolean backups = !conditions.isEmpty() || !report.backups().equals(BackupStatus.OFF);
         boolean damage = backups || DamageCodec.isNeeded(report);
         boolean impaired = damage || !report.impairments().equals(Impairments.NONE);
         boolean upgrades = impaired || report.upgradeMillis() != NodeReport.NO_UPGRADE;
@@ -226,6 +228,24 @@ final class NoticeCodec {
         if (backups) {
             write(out, report.backups());
         }
+        if (!conditions.isEmpty()) { // release 1.10.0 ignores them
+            out.varint(conditions.size());
+            conditions.forEach(condition -> write(out, condition));
+        }
+    }
+
+    private static void write(ByteWriter out, NodeCondition condition) {
+        out.string(condition.code());
+        out.bool(condition.critical());
+        out.string(condition.subject());
+        out.string(condition.name());
+        out.string(condition.summary());
+        out.string(condition.advice());
+        out.bool(condition.unanimous());
+    }
+
+    private static NodeCondition condition(ByteReader in) {
+        return new NodeCondition(in.string(), in.bool(), in.string(), in.string(), in.string(), in.string(), in.bool());
     }
 
     private static void write(ByteWriter out, BackupStatus backups) {
@@ -300,6 +320,7 @@ final class NoticeCodec {
                         in.remaining() == 0 ? Integrity.NONE : DamageCodec.integrity(in),
                         in.remaining() == 0 ? List.of() : DamageCodec.keptFiles(in),
                         in.remaining() == 0 ? BackupStatus.OFF : backups(in)),
+                in.list(in.remaining() == 0 ? 0 : in.varint(), NoticeCodec::condition),
                 digest);
     }
 

@@ -8,9 +8,10 @@ import io.ngrid.api.NodeInfo;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.SetupProblem;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -68,7 +69,7 @@ final class VoterAddresses {
     }
 
     /** Reports a list of peers with which a node that has lost its data would not find the cluster. One thread at a time. */
-    Stream<SetupProblem> problems(NodeStatus status) {
+    Stream<NodeCondition> conditions(NodeStatus status) {
         Set<NodeId> listed = engine.listedNodes();
         List<NodeStatus.PeerView> voters = voters(status).toList();
         // The address of a voter that is down may well be listed.
@@ -91,8 +92,8 @@ final class VoterAddresses {
             return Stream.empty();
         }
         String addresses = voters.stream().map(NodeStatus.PeerView::address).collect(Collectors.joining(", "));
-        return Stream.of(new SetupProblem(
-                SetupProblem.Kind.PEERS_OUTDATED,
+        return Stream.of(NodeCondition.of(
+                FindingType.PEERS_OUTDATED,
                 "",
                 "peers",
                 "No other member answers at the addresses in peers. The other voters are at " + addresses + "."));

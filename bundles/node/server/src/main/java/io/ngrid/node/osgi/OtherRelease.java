@@ -66,13 +66,15 @@ public final class OtherRelease implements BundleListener {
             Stream.of(context.getBundles())
                     .filter(this::isOther)
                     .findAny()
-                    .ifPresentOrElse(other -> refused.refuse(ID, reason(other)), () -> refused.accept(ID));
+                    .ifPresentOrElse(
+                            other -> refused.refuse(ID, RefusedFiles.Cause.TWO_RELEASES, reason(other)),
+                            () -> refused.accept(ID));
         }
     }
 
     /** Karaf removes the commands of both releases with either shell bundle, because they have the same names. */
     private String reason(Bundle other) {
-        return RefusedFiles.TWO_RELEASES + other.getVersion() + " and " + own.getVersion()
+        return "Karaf has installed two releases of NGrid, " + other.getVersion() + " and " + own.getVersion()
                 + ", and only one can run the node. Find the feature that requires the older one with feature:list -i and feature:info."
                 + " Upgrade or uninstall that feature, and then run bundle:restart io.ngrid.shell";
     }

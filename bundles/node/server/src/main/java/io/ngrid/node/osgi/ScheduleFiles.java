@@ -10,6 +10,7 @@ import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.MergedDeclarations;
 import io.ngrid.spi.settings.RefusedFiles;
+import io.ngrid.spi.settings.RefusedFiles.Cause;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,9 +166,9 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
         if (!validByPid.containsKey(pid) && file.source().endsWith(".cfg") && Files.notExists(Path.of(file.source()))) {
             refuse(
                     pid,
+                    Cause.DELETED_FILE,
                     file.source()
-                            + RefusedFiles.DELETED
-                            + "so this node does not run its schedule; remove its configuration with config:delete \""
+                            + " no longer exists, so this node does not run its schedule; remove its configuration with config:delete \""
                             + pid + "\"");
             namesByPid.remove(pid);
             reconcile();
@@ -181,6 +182,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
         } catch (ConfigurationException e) {
             refuse(
                     pid,
+                    Cause.FILE,
                     e.getMessage()
                             + (validByPid.containsKey(pid)
                                     ? "; its previous settings remain in effect until NGrid restarts"
@@ -233,6 +235,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
                 chosen.put(first.definition().name(), new Valid(first.pid(), first.definition(), first.source(), true));
                 refuse(
                         conflictId(file.pid()),
+                        Cause.FILE,
                         file.source() + ": schedule " + file.definition().name() + " is already declared by "
                                 + first.source()
                                 + ". It keeps its definition until you remove one of these files, or change its name");
@@ -247,7 +250,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
                     file, waiting -> scheduler.register(file.definition(), file.source(), file.ambiguous()));
             refused.accept(conflictId(file.pid()));
         } catch (ConfigurationException e) {
-            refuse(conflictId(file.pid()), file.source() + " is ignored: " + e.getMessage());
+            refuse(conflictId(file.pid()), Cause.FILE, file.source() + " is ignored: " + e.getMessage());
         } catch (NodeClosedException e) {
             LOG.debug("{} waits for the next node", file.source());
         }
@@ -258,10 +261,10 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
         return pid + "/name";
     }
 
-    private void refuse(String id, String reason) {
-        if (!RefusedFiles.reasons(bundle).contains(reason)) {
+    private void refuse(String id, Cause cause, String reason) {
+        if (!RefusedFiles.all(bundle).contains(new RefusedFiles.Refusal(cause, reason))) {
             LOG.error(reason);
         }
-        refused.refuse(id, reason);
+        refused.refuse(id, cause, reason);
     }
 }

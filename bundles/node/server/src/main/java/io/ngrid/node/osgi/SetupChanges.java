@@ -2,6 +2,7 @@ package io.ngrid.node.osgi;
 
 import io.ngrid.spi.settings.ConfigLines;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.storage.StorageFactory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,7 +23,7 @@ import java.util.Map;
 
 /** Changes the files of a container for a setup file, and can revert the changes in reverse order. Not thread-safe. */
 final class SetupChanges {
-    private static final String PREFIX = "before-setup-";
+    private static final String PREFIX = KeptCopy.Origin.SETUP.prefix();
     private static final String LOCK = "lock";
     private static final String IDENTITY = "identity";
     private static final DateTimeFormatter TIME =

@@ -7,7 +7,8 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.view.SetupProblem;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,7 @@ final class ScheduleRunner {
     private final boolean ambiguous;
     private final ScheduleStore store;
     private final MedianClock clock;
-    private final Map<SetupProblem.Kind, String> problems = new ConcurrentSkipListMap<>();
+    private final Map<FindingType, String> problems = new ConcurrentSkipListMap<>();
     private final PeerSchedules.Watch others;
     /** Whether this registration has added the node's first declaration, which has been neither in effect nor superseded since. */
     private boolean candidate;
@@ -155,10 +156,10 @@ final class ScheduleRunner {
     private ScheduleStore.@Nullable Change advance(ScheduleStore.Stored stored, long now) {
         ScheduleState state = stored.state();
         report(
-                SetupProblem.Kind.SCHEDULE_DIFFERS,
+                FindingType.SCHEDULE_DIFFERS,
                 ambiguous || own.digest.equals(state.definition().digest) ? null : difference(state));
         report(
-                SetupProblem.Kind.SCHEDULE_CLOCK,
+                FindingType.SCHEDULE_CLOCK,
                 !state.omitsNext(now)
                         ? null
                         : "omits its occurrences before "
@@ -198,11 +199,11 @@ final class ScheduleRunner {
     }
 
     private void block(RuntimeException cause) {
-        report(SetupProblem.Kind.SCHEDULE_BLOCKED, "cannot run: " + cause.getMessage());
+        report(FindingType.SCHEDULE_BLOCKED, "cannot run: " + cause.getMessage());
     }
 
     void unblock() {
-        report(SetupProblem.Kind.SCHEDULE_BLOCKED, null);
+        report(FindingType.SCHEDULE_BLOCKED, null);
     }
 
     private String difference(ScheduleState state) {
@@ -215,7 +216,7 @@ final class ScheduleRunner {
     }
 
     /** Sets or clears a problem, and logs its beginning. */
-    private void report(SetupProblem.Kind kind, @Nullable String predicate) {
+    private void report(FindingType kind, @Nullable String predicate) {
         if (predicate == null) {
             problems.remove(kind);
             return;
@@ -226,9 +227,9 @@ final class ScheduleRunner {
         }
     }
 
-    Stream<SetupProblem> problems() {
+    Stream<NodeCondition> conditions() {
         return problems.entrySet().stream()
-                .map(each -> new SetupProblem(each.getKey(), "schedule", name, each.getValue()));
+                .map(each -> NodeCondition.of(each.getKey(), "schedule", name, each.getValue()));
     }
 
     /** The first occurrence after the last {@link #plan}; {@link Long#MAX_VALUE} if none is known. */

@@ -11,8 +11,9 @@ import io.ngrid.api.ScheduleRegistration;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.ProvisionalParts;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Schedules;
-import io.ngrid.spi.view.SetupProblem;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -177,21 +178,21 @@ public final class Scheduler implements AutoCloseable {
         return next;
     }
 
-    public Stream<SetupProblem> problems() {
+    public Stream<NodeCondition> conditions() {
         if (registered.isEmpty()) {
             return Stream.empty();
         }
-        Stream<SetupProblem> clocks = clock.outliers().entrySet().stream()
-                .map(each -> new SetupProblem(
-                        SetupProblem.Kind.SCHEDULE_CLOCK,
-                        "",
+        Stream<NodeCondition> clocks = clock.outliers().entrySet().stream()
+                .map(each -> NodeCondition.of(
+                        FindingType.SCHEDULE_CLOCK,
+                        "node",
                         each.getKey().value(),
                         "the clock of " + each.getKey() + " is about "
                                 + Printable.duration(
                                         Duration.ofMinutes(Math.round(Math.abs(each.getValue()) / 60_000.0)))
                                 + (each.getValue() > 0 ? " ahead of" : " behind")
                                 + " the median of the nodes' clocks, which schedules follow"));
-        return Stream.concat(clocks, registered.values().stream().flatMap(Registration::problems));
+        return Stream.concat(clocks, registered.values().stream().flatMap(Registration::conditions));
     }
 
     public void bundleStopped(String bundle) {
@@ -220,8 +221,8 @@ public final class Scheduler implements AutoCloseable {
             this.runner = runner;
         }
 
-        private Stream<SetupProblem> problems() {
-            return runner == null ? Stream.empty() : runner.problems();
+        private Stream<NodeCondition> conditions() {
+            return runner == null ? Stream.empty() : runner.conditions();
         }
 
         private long run(SharedCommits commits) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.ClusterEvent;
@@ -15,6 +17,7 @@ import io.ngrid.spi.view.KeptFiles;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
+import io.ngrid.spi.view.SetupProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,6 +165,31 @@ class EventLogTest {
 
         assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
         assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+    }
+
+    @Test
+    void conditionsFollowTheFieldsOfEarlierReleases() {
+        Notice.Report plain = (Notice.Report) report(List.of());
+        Notice with = new Notice.Report(
+                plain.report(), List.of(new NodeCondition("later", true, "queue", "q", "A.", "B.", true)), 1);
+
+        assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(plain));
+        assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+    }
+
+    @Test
+    void everyReleasedProblemIsAConditionAndBack() {
+        for (SetupProblem.Kind kind : SetupProblem.Kind.values()) {
+            for (String subject : List.of("", "queue")) {
+                SetupProblem problem = new SetupProblem(kind, subject, "name", "A.");
+                NodeCondition condition = ReleasedProblems.toCondition(problem);
+
+                assertThat(condition.advice()).doesNotContain("{");
+                assertThat(ReleasedProblems.toProblem(condition)).contains(problem);
+            }
+        }
+        assertThat(ReleasedProblems.toProblem(NodeCondition.of(FindingType.FILE_REFUSED, "A.")))
+                .isEmpty();
     }
 
     private static Notice report(List<OverdueSingleton> overdue) {

@@ -59,13 +59,14 @@ public final class AccessLists {
             ObjectName name, String operation, @Nullable Object @Nullable [] arguments, String @Nullable [] signature) {
         Subject caller = caller();
         // The installer of any release inherits the login of the admin who has started it, who need not be a viewer.
-        if (caller == null
+        if (System.getProperty("karaf.etc") == null // plain Java may lack the classes of OSGi
+                || caller == null
                 || caller.getPrincipals().isEmpty()
                 || Thread.currentThread().getName().equals(InstallerActivator.THREAD)) {
             return;
         }
         Bundle own = FrameworkUtil.getBundle(AccessLists.class);
-        if (own == null || System.getProperty("karaf.etc") == null) {
+        if (own == null) {
             return;
         }
         Object[] call = {

@@ -8,7 +8,9 @@ import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The attributes of a node's MXBean that come from its latest status and measurements. */
@@ -336,6 +338,13 @@ abstract class NodeAttributes extends DescribedMBean implements NodeMXBean {
     @Override
     public long getLostElements() {
         return summary().integrity().lostElements();
+    }
+
+    @Override
+    public Map<String, Long> getFigures() {
+        Map<String, Long> byKey = new LinkedHashMap<>();
+        monitoring.figures().forEach((figure, value) -> byKey.put(figure.key(), value));
+        return byKey;
     }
 
     @Override

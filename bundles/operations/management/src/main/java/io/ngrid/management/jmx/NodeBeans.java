@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues, topics, maps and gateways. */
-final class NodeBeans implements AutoCloseable {
+public final class NodeBeans implements AutoCloseable {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     @FunctionalInterface
-    interface Registry {
+    public interface Registry {
         /** Registers a bean and returns the action that unregisters it. */
         Runnable register(String objectName, Class<?> type, Object bean);
     }
@@ -49,7 +49,7 @@ final class NodeBeans implements AutoCloseable {
      * @param few for the beans of the node, the cluster and the peers
      * @param many for the beans of queues, topics and maps
      */
-    NodeBeans(Management management, Registry few, Registry many) {
+    public NodeBeans(Management management, Registry few, Registry many) {
         this.monitoring = management.monitoring();
         this.listeners =
                 new NotificationListeners("ngrid-" + monitoring.status().node() + "-jmx");
@@ -89,7 +89,7 @@ final class NodeBeans implements AutoCloseable {
         timer = new TaskTimer("ngrid-" + monitoring.status().node() + "-management");
     }
 
-    void start() {
+    public void start() {
         timer.repeat(PERIOD_NANOS, this::refresh);
     }
 

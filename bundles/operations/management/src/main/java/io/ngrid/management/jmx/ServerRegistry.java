@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Registers MBeans directly with a changing set of MBean servers. Unlike the JMX whiteboard, it needs no OSGi service per
  * MBean; each service event visits the listeners of the whole container. Thread-safe.
  */
-final class ServerRegistry implements NodeBeans.Registry {
+public final class ServerRegistry implements NodeBeans.Registry {
     private static final Logger LOG = LoggerFactory.getLogger(ServerRegistry.class);
 
     private final Map<ObjectName, Object> beans = new HashMap<>();
@@ -29,13 +29,13 @@ final class ServerRegistry implements NodeBeans.Registry {
     private boolean usesFallback;
 
     /** Uses the fallback while no server is added. */
-    ServerRegistry(MBeanServer fallback) {
+    public ServerRegistry(MBeanServer fallback) {
         this.fallback = fallback;
         fallBack();
     }
 
     /** Leaves the fallback first, because Karaf's server is a proxy for the platform's. */
-    synchronized void add(MBeanServer server) {
+    public synchronized void add(MBeanServer server) {
         if (usesFallback) {
             usesFallback = false;
             detach(fallback);
@@ -43,7 +43,7 @@ final class ServerRegistry implements NodeBeans.Registry {
         attach(server);
     }
 
-    synchronized void remove(MBeanServer server) {
+    public synchronized void remove(MBeanServer server) {
         detach(server);
         if (servers.isEmpty()) {
             fallBack();

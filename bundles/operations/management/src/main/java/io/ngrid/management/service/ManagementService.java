@@ -1,6 +1,21 @@
 package io.ngrid.management.service;
 
 import io.ngrid.api.ClientGateway;
+import io.ngrid.management.content.JacksonJson;
+import io.ngrid.management.findings.FileChecks;
+import io.ngrid.management.operations.ClusterService;
+import io.ngrid.management.operations.ConnectionService;
+import io.ngrid.management.operations.Container;
+import io.ngrid.management.operations.MapService;
+import io.ngrid.management.operations.PolicyService;
+import io.ngrid.management.operations.QueueService;
+import io.ngrid.management.operations.ScheduleService;
+import io.ngrid.management.operations.TopicService;
+import io.ngrid.management.search.SearchService;
+import io.ngrid.management.search.Searches;
+import io.ngrid.management.status.Gateways;
+import io.ngrid.management.status.QueueHistory;
+import io.ngrid.management.status.RemoteConsumers;
 import io.ngrid.spi.admin.ClusterOperations;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.Json;
@@ -13,24 +28,21 @@ import io.ngrid.spi.admin.ScheduleOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeView;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
 
 /** Implements {@link Management} on a running node. */
 public final class ManagementService implements Management, AutoCloseable {
     private static final long FILE_CHECK_SECONDS = 5;
     private static final long EXPIRY_CHECK_SECONDS = 60;
-    private static final long LOCK_CHECK_SECONDS = 10;
+    private static final long MAINTENANCE_SECONDS = 10;
 
     private final NodeView view;
     private final NodeMonitoring monitoring;
@@ -38,26 +50,22 @@ public final class ManagementService implements Management, AutoCloseable {
     private final Json json = new JacksonJson();
     private final TaskTimer sampler;
     private final Searches searches;
-    private final @Nullable BundleContext karaf;
-    final Installations installations;
+    private final Container container;
 
-    /** Starts the service outside Karaf. */
-    public ManagementService(NodeView view, Supplier<List<String>> refusedFiles) {
-        this(view, refusedFiles, null);
+    /** Starts the service in plain Java. */
+    public ManagementService(NodeView view) {
+        this(view, Container.PLAIN);
     }
 
-    /**
-     * Starts the service.
-     *
-     * @param refusedFiles the configuration files that other bundles have rejected; must not block
-     * @param karaf this bundle's context, if it runs in Karaf
-     */
-    ManagementService(NodeView view, Supplier<List<String>> refusedFiles, @Nullable BundleContext karaf) {
+    /** Starts the service. */
+    public ManagementService(NodeView view, Container container) {
         this.view = view;
-        this.karaf = karaf;
-        installations = new Installations(view, karaf);
-        FileChecks fileChecks = new FileChecks(karaf == null ? null : Path.of(karaf.getProperty("karaf.etc")));
-        monitoring = new NodeMonitoring(view, refusedFiles, fileChecks, gateways, Clock.systemUTC());
+        this.container = container;
+        FileChecks fileChecks = new FileChecks(container.etc());
+        monitoring = new NodeMonitoring(view, container::refusals, fileChecks, gateways, Clock.systemUTC());
+        if (view instanceof ConditionHost host) {
+            host.reportConditions(monitoring::localConditions);
+        }
         String node = view.status().node().value();
         view.completeConsumers(measured -> RemoteConsumers.complete(node, measured, gateways.all()));
         view.reportPolicies(() -> gateways.policies().map(Policies::digest).orElse(""));
@@ -68,7 +76,7 @@ public final class ManagementService implements Management, AutoCloseable {
         repeat(fileChecks::refresh, FILE_CHECK_SECONDS);
         searches = new Searches(node, Searches.matchesIn(Runtime.getRuntime().maxMemory()), System::nanoTime);
         repeat(searches::expire, EXPIRY_CHECK_SECONDS);
-        repeat(installations::releaseAbandonedLock, LOCK_CHECK_SECONDS);
+        repeat(container::maintain, MAINTENANCE_SECONDS);
     }
 
     private void repeat(Runnable task, long seconds) {
@@ -96,7 +104,7 @@ public final class ManagementService implements Management, AutoCloseable {
 
     @Override
     public ClusterOperations cluster(Actor actor) {
-        return new ClusterService(view, new Audit(view::audit, actor), installations, karaf);
+        return new ClusterService(view, new Audit(view::audit, actor), container);
     }
 
     @Override
@@ -145,6 +153,9 @@ public final class ManagementService implements Management, AutoCloseable {
         view.completeConsumers(UnaryOperator.identity());
         view.reportPolicies(() -> "");
         view.answerPeers(question -> "");
+        if (view instanceof ConditionHost host) {
+            host.reportConditions(List::of);
+        }
         sampler.close();
         searches.close();
     }

@@ -1,6 +1,16 @@
 package io.ngrid.management.service;
 
 import io.ngrid.api.NodeState;
+import io.ngrid.management.findings.FileChecks;
+import io.ngrid.management.findings.Findings;
+import io.ngrid.management.findings.LocalConditions;
+import io.ngrid.management.findings.ScheduleFindings;
+import io.ngrid.management.findings.Thresholds;
+import io.ngrid.management.operations.ScheduleService;
+import io.ngrid.management.status.Gateways;
+import io.ngrid.management.status.InitialCatchUp;
+import io.ngrid.management.status.QueueHistory;
+import io.ngrid.management.status.Summaries;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.GatewaySummary;
 import io.ngrid.spi.admin.MapSummary;
@@ -9,9 +19,13 @@ import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.Sample;
 import io.ngrid.spi.admin.TopicSummary;
-import io.ngrid.spi.gateway.Policies;
+import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.finding.NodeCondition;
+import io.ngrid.spi.settings.RefusedFiles.Cause;
+import io.ngrid.spi.settings.RefusedFiles.Refusal;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
@@ -22,7 +36,9 @@ import io.ngrid.spi.view.ScheduleView;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,7 +50,7 @@ final class NodeMonitoring implements Monitoring {
     private static final Set<String> READINESS_CHECKS = Set.of("state", "leader");
 
     private final NodeView view;
-    private final Supplier<List<String>> refusedFiles;
+    private final Supplier<List<Refusal>> refusedFiles;
     private final FileChecks fileChecks;
     private final Gateways gateways;
     private final Clock clock;
@@ -43,13 +59,17 @@ final class NodeMonitoring implements Monitoring {
     private final Findings findings;
 
     NodeMonitoring(
-            NodeView view, Supplier<List<String>> refusedFiles, FileChecks fileChecks, Gateways gateways, Clock clock) {
+            NodeView view,
+            Supplier<List<Refusal>> refusedFiles,
+            FileChecks fileChecks,
+            Gateways gateways,
+            Clock clock) {
         this(view, refusedFiles, fileChecks, gateways, clock, Thresholds.DEFAULT);
     }
 
     NodeMonitoring(
             NodeView view,
-            Supplier<List<String>> refusedFiles,
+            Supplier<List<Refusal>> refusedFiles,
             FileChecks fileChecks,
             Gateways gateways,
             Clock clock,
@@ -79,6 +99,11 @@ final class NodeMonitoring implements Monitoring {
     public NodeStatus statusNow() {
         fileChecks.refresh();
         return view.statusNow();
+    }
+
+    @Override
+    public Map<Figure, Long> figures() {
+        return view.figures();
     }
 
     @Override
@@ -136,9 +161,31 @@ final class NodeMonitoring implements Monitoring {
 
     @Override
     public List<String> refusedFiles() {
-        return Stream.of(refusedFiles.get(), view.refusedFiles(), fileChecks.refusals())
-                .flatMap(List::stream)
-                .toList();
+        return refusals().stream().map(Refusal::reason).toList();
+    }
+
+    private List<Refusal> refusals() {
+        Stream<Refusal> files = Stream.concat(view.refusedFiles().stream(), fileChecks.refusals().stream())
+                .map(reason -> new Refusal(Cause.FILE, reason));
+        return Stream.concat(refusedFiles.get().stream(), files).toList();
+    }
+
+    /** What this service adds to the node's own conditions. */
+    List<NodeCondition> localConditions() {
+        return LocalConditions.of(status(), refusals(), fileChecks, gateways, clock.millis());
+    }
+
+    /** The conditions of this node and its connected peers, by node ID. */
+    private Map<String, List<NodeCondition>> conditions(NodeStatus status) {
+        Map<String, List<NodeCondition>> byNode =
+                new HashMap<>(view instanceof ConditionHost host ? host.conditions() : Map.of());
+        byNode.keySet()
+                .retainAll(Summaries.currentReports(status, view.reports()).keySet());
+        byNode.merge(
+                status.node().value(),
+                localConditions(),
+                (own, local) -> Stream.concat(own.stream(), local.stream()).toList());
+        return byNode;
     }
 
     @Override
@@ -149,16 +196,13 @@ final class NodeMonitoring implements Monitoring {
     @Override
     public List<Finding> allFindings() {
         NodeStatus status = status();
-        String node = status.node().value();
+        Map<String, List<NodeCondition>> conditions = conditions(status);
         return Stream.of(
-                        findings.of(status, view.reports(), refusedFiles(), gateways(), clock.millis()),
-                        fileChecks.findings(node),
-                        ScheduleFindings.of(
-                                Summaries.currentReports(status, view.reports()).values(), overdueSchedules(status)),
-                        ScheduleFindings.ofDrops(schedules()),
-                        ConventionFindings.ofPolicies(node, gateways.policies().orElse(Policies.NONE)))
+                        findings.of(status, view.reports(), conditions, clock.millis()),
+                        ScheduleFindings.of(conditions, overdueSchedules(status)),
+                        ScheduleFindings.ofDrops(schedules()))
                 .flatMap(List::stream)
-                .sorted(Findings.BY_URGENCY)
+                .sorted(Finding.BY_URGENCY)
                 .toList();
     }
 

@@ -1,4 +1,4 @@
-/** The management service: summaries, findings, settings as text, and audited operations. */
+/** Assembles the management service from the other packages. */
 @NullMarked
 package io.ngrid.management.service;
 

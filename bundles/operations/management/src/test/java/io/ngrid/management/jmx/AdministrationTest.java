@@ -68,7 +68,7 @@ class AdministrationTest {
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final FakeView view = new FakeView();
-    private final ManagementService management = new ManagementService(view, List::of);
+    private final ManagementService management = new ManagementService(view);
     private final NotificationListeners listeners = new NotificationListeners("test");
     private final ClusterMXBean cluster = proxy(new ClusterBean(management), ClusterMXBean.class);
     private final NodeMXBean node = proxy(new NodeBean(management, listeners), NodeMXBean.class);

@@ -70,7 +70,7 @@ class GatewayTest {
                 .with(config -> config.durability(Durability.OS))
                 .start()
                 .awaitReady();
-        nodes.all().forEach(node -> services.add(new ManagementService((NodeView) node, List::of)));
+        nodes.all().forEach(node -> services.add(new ManagementService((NodeView) node)));
         ServerRegistry registry = new ServerRegistry(MBeanServerFactory.newMBeanServer());
         registry.add(server);
         beans = new NodeBeans(services.get(0), registry, registry);
@@ -296,7 +296,7 @@ class GatewayTest {
             assertThatThrownBy(() -> services.get(0).connections(ANN).close("fake-1@node-2"))
                     .isInstanceOf(OutcomeUnknownException.class);
         } finally {
-            services.set(1, new ManagementService((NodeView) nodes.node(2), List::of));
+            services.set(1, new ManagementService((NodeView) nodes.node(2)));
         }
     }
 

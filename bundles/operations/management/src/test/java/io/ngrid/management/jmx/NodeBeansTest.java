@@ -10,7 +10,10 @@ import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueMXBean;
+import io.ngrid.management.operations.Container;
 import io.ngrid.management.service.ManagementService;
+import io.ngrid.spi.settings.RefusedFiles.Cause;
+import io.ngrid.spi.settings.RefusedFiles.Refusal;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
@@ -44,7 +47,14 @@ class NodeBeansTest {
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final FakeView view = new FakeView();
     private final List<String> refused = List.of("io.ngrid.node.cfg: port = 74oo is not allowed");
-    private final ManagementService management = new ManagementService(view, () -> refused);
+    private final ManagementService management = new ManagementService(view, new Container() {
+        @Override
+        public List<Refusal> refusals() {
+            return refused.stream()
+                    .map(reason -> new Refusal(Cause.FILE, reason))
+                    .toList();
+        }
+    });
     private final ServerRegistry registry = new ServerRegistry(MBeanServerFactory.newMBeanServer());
     private final NodeBeans beans = new NodeBeans(management, registry, registry);
 

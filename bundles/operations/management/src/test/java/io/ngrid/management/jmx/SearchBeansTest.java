@@ -47,7 +47,7 @@ class SearchBeansTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node, List::of);
+        service = new ManagementService((NodeView) node);
     }
 
     @AfterAll

@@ -50,7 +50,7 @@ class TopicBeansTest {
                         .port(Ports.free(1)[0])
                         .dataDirectory(directory)
                         .build());
-                ManagementService service = new ManagementService((NodeView) node, List::of);
+                ManagementService service = new ManagementService((NodeView) node);
                 NodeBeans beans = new NodeBeans(service, registry, registry)) {
             await().atMost(Timeouts.HANG).until(node::canServe);
             Runnable refresh = () -> {

@@ -22,7 +22,6 @@ import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +44,7 @@ class ElementDiagnosisTest {
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
         view = (NodeView) node;
-        service = new ManagementService(view, List::of);
+        service = new ManagementService(view);
         queues = service.queues(new Actor("alice", Actor.Channel.HTTP));
     }
 

@@ -53,7 +53,7 @@ class ManagementServiceTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node, List::of);
+        service = new ManagementService((NodeView) node);
         queues = service.queues(ALICE);
     }
 

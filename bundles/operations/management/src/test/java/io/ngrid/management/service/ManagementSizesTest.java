@@ -21,7 +21,6 @@ import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -50,7 +49,7 @@ class ManagementSizesTest {
         cluster = new TestCluster(directory, 2, NGridNodes::start).start().awaitReady();
         local = (NodeView) cluster.node(1);
         peer = (NodeView) cluster.node(2);
-        service = new ManagementService(local, List::of);
+        service = new ManagementService(local);
     }
 
     @AfterEach

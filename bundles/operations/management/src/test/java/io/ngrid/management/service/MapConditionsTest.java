@@ -50,7 +50,7 @@ class MapConditionsTest {
                 .with(config -> config.mapsMemoryMax(LIMIT))
                 .start()
                 .awaitReady();
-        service = new ManagementService((NodeView) cluster.node(1), List::of);
+        service = new ManagementService((NodeView) cluster.node(1));
         maps = service.maps(new Actor("alice", Actor.Channel.HTTP));
     }
 

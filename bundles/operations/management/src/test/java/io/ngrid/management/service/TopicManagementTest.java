@@ -16,6 +16,7 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.management.operations.Container;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
@@ -24,6 +25,8 @@ import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.TopicOperations;
+import io.ngrid.spi.settings.RefusedFiles.Cause;
+import io.ngrid.spi.settings.RefusedFiles.Refusal;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeView;
@@ -60,7 +63,7 @@ class TopicManagementTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node, List::of);
+        service = new ManagementService((NodeView) node);
         monitoring = service.monitoring();
         queues = service.queues(ALICE);
         topics = service.topics(ALICE);
@@ -298,7 +301,12 @@ class TopicManagementTest {
     @Test
     void aRefusedListenerHasItsOwnFindingAndLeavesTheNodeReady() {
         service.close();
-        service = new ManagementService((NodeView) node, () -> List.of("listener com.acme.Billing: no such topic"));
+        service = new ManagementService((NodeView) node, new Container() {
+            @Override
+            public List<Refusal> refusals() {
+                return List.of(new Refusal(Cause.LISTENER, "listener com.acme.Billing: no such topic"));
+            }
+        });
         monitoring = service.monitoring();
 
         assertThat(findings("listener-refused")).hasSize(1);

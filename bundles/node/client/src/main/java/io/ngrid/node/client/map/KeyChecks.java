@@ -6,7 +6,8 @@ import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.spi.view.SetupProblem;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -76,15 +77,15 @@ public final class KeyChecks {
     }
 
     /** The problems of the maps that still have entries, by name. */
-    public Stream<SetupProblem> problems() {
+    public Stream<NodeCondition> conditions() {
         problems.entrySet().removeIf(each -> {
             MapState map = mapState(each.getKey());
             return map == null || map.created() != each.getValue().created();
         });
         return problems.entrySet().stream()
                 .filter(each -> hasEntries(mapState(each.getKey())))
-                .map(each -> new SetupProblem(
-                        SetupProblem.Kind.KEYS_MISMATCH,
+                .map(each -> NodeCondition.of(
+                        FindingType.KEYS_MISMATCH,
                         "map",
                         each.getKey(),
                         "Keys of map " + each.getKey() + " can miss their entries, because "

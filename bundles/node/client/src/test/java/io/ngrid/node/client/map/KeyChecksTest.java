@@ -8,7 +8,7 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.MapSettings;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
-import io.ngrid.spi.view.SetupProblem;
+import io.ngrid.spi.finding.NodeCondition;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -238,7 +238,7 @@ class KeyChecksTest {
 
         assertThat(use(kryo(Narrow.class))).hasSize(1);
         bytes().clear();
-        assertThat(checks.problems()).isEmpty();
+        assertThat(checks.conditions()).isEmpty();
     }
 
     private static Codec<Object> kryo(Class<?>... classes) {
@@ -262,6 +262,6 @@ class KeyChecksTest {
 
     private List<String> use(Codec<Object> codec) {
         checks.of("m", codec).accept(codec.forKeys());
-        return checks.problems().map(SetupProblem::detail).toList();
+        return checks.conditions().map(NodeCondition::summary).toList();
     }
 }
