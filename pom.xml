@@ -631,6 +631,10 @@
               <includes>
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
+                <!-- The source directories of spi. -->
+                <include>src/main/contracts/**/*.java</include>
+                <include>src/main/shared/**/*.java</include>
+                <include>src/main/copied/**/*.java</include>
                 <!-- The root module formats the examples that have no parent. -->
                 <include>bundles/examples/*/src/*/java/com/example/**/*.java</include>
                 <include>itests/frameworks/src/**/*.java</include>

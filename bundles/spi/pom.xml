@@ -30,7 +30,27 @@
   </dependencies>
 
   <build>
+    <!-- docs/internals/architecture.md explains the three source directories. SpiLayoutTest checks the dependencies between them. -->
+    <sourceDirectory>src/main/contracts</sourceDirectory>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-and-copied</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/main/shared</source>
+                <source>src/main/copied</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!--
         The selector parser of Qpid JMS is copied into this jar under another package name, before the compiler runs. As a dependency, it
         would bring a JMS API and a second Netty into users' builds, and conflict with their own version of the client.

@@ -201,7 +201,8 @@ class DocumentationTest {
     }
 
     private static List<String> missingClasses(String text) {
-        List<Path> sources = Manual.files("(bundles|itests)/.*/src/(main|test)/java/.*\\.java");
+        List<Path> sources =
+                Manual.files("(bundles|itests)/.*/src/(main|test)/(java|contracts|shared|copied)/.*\\.java");
         List<String> missing = new ArrayList<>();
         for (MatchResult name : matches(CLASS, text)) {
             if (!exists(sources, "", name.group(1), name.group(2))) {
@@ -228,7 +229,7 @@ class DocumentationTest {
 
     /** Checks the quotations in the first column of each table. An ellipsis stands for a variable part. */
     private static List<String> missingMessages(String page) {
-        String code = Manual.files("bundles/.*/src/main/java/.*\\.java").stream()
+        String code = Manual.files("bundles/.*/src/main/.*\\.java").stream()
                 .map(source -> read(source)
                         .replaceAll("(?m)^ *(/\\*|\\*|//).*", "") // comments
                         .replaceAll("\"\\s*\\+ \"", "")) // wrapped literals

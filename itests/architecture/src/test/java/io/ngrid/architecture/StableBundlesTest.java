@@ -171,9 +171,8 @@ class StableBundlesTest {
 
     /** Empty for a class that is copied from a library. */
     private static Optional<Path> source(String module, String name) {
-        return Stream.of(module, "spi", "messaging/jakarta-jms-client")
-                .map(root ->
-                        BUNDLES.resolve(root + "/src/main/java/" + name.replaceFirst("(\\$.*)?\\.class$", ".java")))
+        return Stream.of(module + "/src/main/java", "spi/src/main/copied", "messaging/jakarta-jms-client/src/main/java")
+                .map(root -> BUNDLES.resolve(root + "/" + name.replaceFirst("(\\$.*)?\\.class$", ".java")))
                 .filter(Files::exists)
                 .findFirst();
     }

@@ -12,7 +12,7 @@ public final class Mutants {
     private static final String STATE = "node/state/src/main/java/io/ngrid/node/state/";
     private static final String CLIENT = "node/client/src/main/java/io/ngrid/node/client/";
     private static final String LOOP = "node/server/src/main/java/io/ngrid/node/loop/";
-    private static final String SPI = "spi/src/main/java/io/ngrid/spi/";
+    private static final String SPI = "spi/src/main/contracts/io/ngrid/spi/";
 
     /**
      * The seed to try first, for mutants that seed 1 does not detect. If a seed no longer detects its mutant, the test
