@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -78,6 +79,7 @@ final class ClassState {
     /** The properties that have a {@code @JsonAlias}, by name. */
     final Map<String, AnnotatedMember> aliasedGetters = new LinkedHashMap<>();
 
+    /** The constants of an enum that have a {@code @JsonAlias}. */
     final Set<String> aliasedConstants = new HashSet<>();
 
     /** Whether the application's own serializer or deserializer decides what is stored. */
@@ -91,7 +93,9 @@ final class ClassState {
     /** Whether {@code equals} may ignore a field or a part of its value, unlike the one generated for a record. */
     final boolean hasCustomEquals;
 
+    /** Compares two instances if the class is a record of simple values; otherwise null. */
     private final @Nullable FieldEquality simple;
+
     private final SerializationConfig config;
     private final AnnotationIntrospector annotations;
     private final BeanDescription bean;
@@ -104,15 +108,12 @@ final class ClassState {
         hasEquals = JdkValues.overrides(type, "equals", Object.class);
         hasCustomEquals = hasEquals && !JdkValues.hasGeneratedEquals(type);
         if (type.isEnum()) {
-            for (AnnotatedField constant : bean.getClassInfo().fields()) {
-                if (hasAlias(constant)) {
-                    aliasedConstants.add(constant.getName());
-                }
-            }
-        }
-        boolean hasState = !custom && !type.isEnum();
-        opaque = hasState && !addSlots(type);
-        if (hasState) {
+            opaque = false;
+            addAliasedConstants();
+        } else if (custom) {
+            opaque = false;
+        } else {
+            opaque = !addSlots(type);
             addGetters();
         }
         boolean isSimple = type.isRecord()
@@ -132,6 +133,14 @@ final class ClassState {
         return type.isEnum() ? new ClassState(type, config).aliasedConstants.isEmpty() : JdkValues.isSimple(type);
     }
 
+    private void addAliasedConstants() {
+        for (AnnotatedField constant : bean.getClassInfo().fields()) {
+            if (hasAlias(constant)) {
+                aliasedConstants.add(constant.getName());
+            }
+        }
+    }
+
     /** Returns false if a field cannot be read. */
     private boolean addSlots(Class<?> type) {
         boolean container = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
@@ -143,7 +152,7 @@ final class ClassState {
                 }
                 if (!JdkValues.isJdk(owner) && field.trySetAccessible()) {
                     slots.add(slot(field));
-                } else if (!container) { // whose elements are compared instead
+                } else if (!container) { // the elements of a container are compared instead of its fields
                     complete = false;
                 }
             }
@@ -152,15 +161,7 @@ final class ClassState {
     }
 
     private Slot slot(Field field) {
-        BeanPropertyDefinition property = bean.findProperties().stream()
-                .filter(each -> each.couldSerialize() && each.getInternalName().equals(field.getName()))
-                .findFirst()
-                .or(() -> bean.findProperties().stream()
-                        .filter(each -> each.hasField()
-                                && each.getField().getAnnotated().equals(field))
-                        .filter(BeanPropertyDefinition::couldSerialize)
-                        .findFirst())
-                .orElse(null);
+        BeanPropertyDefinition property = writtenProperty(field);
         List<AnnotatedMember> members = namedLike(field);
         if (property != null) {
             // An ignored getter does not exclude a field that is written nevertheless.
@@ -168,23 +169,45 @@ final class ClassState {
             members.addAll(members(property));
         }
         String name = property == null ? externalName(field, members) : property.getName();
-        Role role;
+        AnnotatedMember getter = property == null ? null : accessible(property.getAccessor());
+        return new Slot(field, role(field, name, property != null, members), name, getter, ignoredByFirst(members));
+    }
+
+    /** The property that Jackson writes for a field. One with the field's name takes precedence over one that only uses the field. */
+    private @Nullable BeanPropertyDefinition writtenProperty(Field field) {
+        return firstWritten(each -> each.getInternalName().equals(field.getName()))
+                .or(() -> firstWritten(each ->
+                        each.hasField() && each.getField().getAnnotated().equals(field)))
+                .orElse(null);
+    }
+
+    private Optional<BeanPropertyDefinition> firstWritten(Predicate<BeanPropertyDefinition> matches) {
+        return bean.findProperties().stream()
+                .filter(matches)
+                .filter(BeanPropertyDefinition::couldSerialize)
+                .findFirst();
+    }
+
+    private Role role(Field field, String name, boolean isWritten, List<AnnotatedMember> members) {
         if (Modifier.isTransient(field.getModifiers()) || isExcluded(name, field.getType(), members)) {
-            role = Role.EXCLUDED;
-        } else if (property != null || field.getDeclaringClass().isRecord()) {
-            role = Role.STORED;
-        } else {
-            boolean hasGetter = members.stream()
-                    .anyMatch(member -> isGetter(member) && member.getName().matches("(get|is)\\p{Lu}.*"));
-            boolean internal = Modifier.isPrivate(field.getModifiers()) || JdkValues.isProcessLocal(field.getType());
-            role = internal && !hasGetter ? Role.PRIVATE : Role.OVERLOOKED;
+            return Role.EXCLUDED;
         }
-        Predicate<String> ignored = members.stream()
+        if (isWritten || field.getDeclaringClass().isRecord()) {
+            return Role.STORED;
+        }
+        boolean hasGetter = members.stream()
+                .anyMatch(member -> isGetter(member) && member.getName().matches("(get|is)\\p{Lu}.*"));
+        boolean internal = Modifier.isPrivate(field.getModifiers()) || JdkValues.isProcessLocal(field.getType());
+        return internal && !hasGetter ? Role.PRIVATE : Role.OVERLOOKED;
+    }
+
+    /** The properties of a field's value that are left out, according to the first member that leaves any out. */
+    private Predicate<String> ignoredByFirst(List<AnnotatedMember> members) {
+        return members.stream()
                 .map(this::ignoredBy)
                 .filter(each -> !each.equals(NONE_IGNORED))
                 .findFirst()
                 .orElse(NONE_IGNORED);
-        return new Slot(field, role, name, property == null ? null : accessible(property.getAccessor()), ignored);
     }
 
     private String externalName(Field field, List<AnnotatedMember> members) {

@@ -104,31 +104,50 @@ final class SavedLayout {
         }
         identify(attempt(IdentityFile.NAME, () -> IdentityFile.read(disk)));
         if (identity != null && identity.cluster() == null) {
-            return;
+            return; // a node without a cluster has no data
         }
         if (!disk.exists(NodeGroup.DIRECTORY)) {
             report(NodeGroup.DIRECTORY, "the directory with all queues and maps is missing", Scope.STATE);
             return;
         }
+        findCheckpoint();
+    }
+
+    /** Opens the checkpoint that {@code CURRENT} names, or the most likely one if that file is damaged or missing. */
+    private void findCheckpoint() throws IOException {
         String pointer = Segments.path(NodeGroup.DIRECTORY, CurrentFile.FILE);
         CurrentFile current = attempt(pointer, () -> CurrentFile.read(disk, NodeGroup.DIRECTORY));
         hasLog = current == null || !current.restartsLog();
-        List<String> candidates = current == null ? allCheckpoints() : List.of(current.path(NodeGroup.DIRECTORY));
-        if (!disk.exists(pointer) && !candidates.isEmpty()) {
-            if (logCovers(1, 0)) {
-                return; // the first checkpoint may never have been published
-            }
-            report(pointer, "the file is missing", Scope.PROOF);
+        if (current != null) {
+            open(current.path(NodeGroup.DIRECTORY));
+            return;
         }
+        List<String> candidates = allCheckpoints();
         if (candidates.isEmpty()) {
             return;
         }
-        // A checkpoint that the log does not continue may belong to a snapshot that was still being received.
-        String path = candidates.get(0);
-        for (int i = 1; i < candidates.size() && !logContinues(path); i++) {
-            path = logContinues(candidates.get(i)) ? candidates.get(i) : path;
+        if (!disk.exists(pointer)) {
+            if (logCovers(1, 0)) {
+                return; // the first checkpoint may never have been published, and the log has all entries
+            }
+            report(pointer, "the file is missing", Scope.PROOF);
         }
-        open(path);
+        open(mostLikely(candidates));
+    }
+
+    /**
+     * The latest checkpoint that the log continues, or else the latest of all. One that the log does not continue may belong to a snapshot
+     * that was still being received.
+     */
+    private String mostLikely(List<String> latestFirst) throws IOException {
+        if (latestFirst.size() > 1) { // otherwise the log need not be read
+            for (String path : latestFirst) {
+                if (logContinues(path)) {
+                    return path;
+                }
+            }
+        }
+        return latestFirst.get(0);
     }
 
     private void open(String path) throws IOException {

@@ -129,34 +129,38 @@ class ClusterScan<E> implements QueueScan<E> {
             }
         }
 
-        @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than a needless search
         private void advance() {
             GridState state = client.state();
             long lateNanos = System.nanoTime() - deadline;
             if (hasRead && lateNanos >= calls.timeoutNanos()) {
                 complete(List.of(), true); // this node lags, or other consumers take every candidate first
             } else if (state != null && state.appliedIndex() >= readIndex) {
-                QueueState current = state.queue(queue);
-                List<Long> candidates = current == null || current == examined
-                        ? List.of()
-                        : cursor.next(
-                                state,
-                                current,
-                                takeSkipped(),
-                                sequence -> isUnwanted(current.created(), sequence),
-                                max);
-                boolean deleted = current == null && examined != null;
-                examined = current;
-                if (!candidates.isEmpty()
-                        || deleted
-                        || (!hasRead && (lateNanos >= 0 || !mayWaitFirst(state, current)))) {
-                    read(current == null ? 0 : current.created(), candidates);
-                } else if (lateNanos >= 0) {
-                    complete(List.of(), true);
-                }
+                examine(state, lateNanos >= 0);
             } else if (!hasRead) {
-                read(0, List.of());
+                read(0, List.of()); // this node has no state that is recent enough to yield candidates
             }
+        }
+
+        /** Starts a read, completes the call, or leaves it waiting for the next state. */
+        private void examine(GridState state, boolean isDue) {
+            QueueState current = state.queue(queue);
+            List<Long> candidates = current == null ? List.of() : newCandidates(state, current);
+            boolean wasDeleted = current == null && examined != null;
+            boolean needsFirstRead = !hasRead && (isDue || !mayWaitFirst(state, current));
+            examined = current;
+            if (!candidates.isEmpty() || wasDeleted || needsFirstRead) {
+                read(current == null ? 0 : current.created(), candidates);
+            } else if (isDue) {
+                complete(List.of(), true);
+            }
+        }
+
+        @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than a needless search
+        private List<Long> newCandidates(GridState state, QueueState current) {
+            if (current == examined) {
+                return List.of();
+            }
+            return cursor.next(state, current, takeSkipped(), sequence -> isUnwanted(current.created(), sequence), max);
         }
 
         /** Whether the first read can be postponed. It cannot if it has to create the queue, or to report the feature level. */
