@@ -3,6 +3,7 @@ package io.ngrid.storage;
 import io.ngrid.storage.NQueueOptions.Durability;
 import io.ngrid.storage.file.SlotFile;
 import io.ngrid.storage.segment.QueueStore;
+import io.ngrid.storage.segment.StandaloneStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ final class Committer {
     private static final long SEAL_AFTER_NANOS = 1_000_000_000L;
 
     private final NQueueOptions options;
-    private final QueueStore store;
+    private final StandaloneStore store;
     private final Cursor cursor;
     private final SlotFile cursorFile;
     private final SegmentReclaimer reclaiming;
@@ -28,7 +29,11 @@ final class Committer {
     private long changedNanos;
 
     Committer(
-            NQueueOptions options, QueueStore store, Cursor cursor, SlotFile cursorFile, SegmentReclaimer reclaiming) {
+            NQueueOptions options,
+            StandaloneStore store,
+            Cursor cursor,
+            SlotFile cursorFile,
+            SegmentReclaimer reclaiming) {
         this.options = options;
         this.store = store;
         this.cursor = cursor;

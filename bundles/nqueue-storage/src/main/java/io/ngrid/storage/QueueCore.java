@@ -11,6 +11,7 @@ import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.SegmentFiles;
+import io.ngrid.storage.segment.StandaloneStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -38,7 +39,7 @@ final class QueueCore {
     private static final int MAX_UNSYNCED_SEGMENTS = 64;
 
     private final NQueueOptions options;
-    private final QueueStore store;
+    private final StandaloneStore store;
     private final SlotFile cursorFile;
     private final Cursor cursor;
     private final SegmentReclaimer reclaimer;
@@ -61,7 +62,7 @@ final class QueueCore {
         this.cursorFile = cursorFile;
         this.cursor = Cursor.decode(CURSOR, consumed);
         this.tail = new ElementCache(options.cacheBytes(), 0);
-        this.store = new QueueStore(
+        this.store = new StandaloneStore(
                 new SegmentFiles(disk, QueueStore.MAX_IDLE_FILES),
                 SEGMENTS,
                 0,
@@ -162,7 +163,7 @@ final class QueueCore {
         return committer;
     }
 
-    QueueStore store() {
+    StandaloneStore store() {
         return store;
     }
 

@@ -121,8 +121,8 @@ final class StorageMutants {
                     "108",
                     "queue segment not truncated to its checkpointed length",
                     "DirectoryCheckTest#crashLeftoversAreNeverReportedAsCorrupt",
-                    "segment/QueueStore.java",
-                    "segment.truncateFile(entry.length);",
+                    "segment/CheckpointedStore.java",
+                    "segment.truncateFile(entry.length());",
                     ""),
             mutant(
                     "24",
@@ -378,7 +378,7 @@ final class StorageMutants {
                     "128",
                     "unsynced, sealed last segment trusted after a kill",
                     KILL_THEN_POWER_FAILURE_TEST,
-                    "segment/QueueStore.java",
+                    "segment/StandaloneStore.java",
                     """
                             } else if (isLast) {
                                 QueueRecovery.makeDurable(segment, SegmentHeader.BYTES);

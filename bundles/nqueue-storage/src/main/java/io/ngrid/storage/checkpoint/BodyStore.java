@@ -14,8 +14,8 @@ import io.ngrid.storage.file.Leftovers;
 import io.ngrid.storage.file.ParallelTasks;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.storage.segment.SegmentCompactor.Compaction;
 import io.ngrid.storage.segment.SegmentFiles;
@@ -61,13 +61,13 @@ public final class BodyStore implements Bodies {
     private static final int SPILL_DIVISOR = 64;
 
     private static final class Queue {
-        final QueueStore store;
+        final CheckpointedStore store;
         final PendingBodies memory;
         long lastPut;
 
         final ReleasedSpace released = new ReleasedSpace();
 
-        Queue(QueueStore store, AtomicLong memoryBytes) {
+        Queue(CheckpointedStore store, AtomicLong memoryBytes) {
             this.store = store;
             this.memory = new PendingBodies(memoryBytes);
         }
@@ -185,7 +185,7 @@ public final class BodyStore implements Bodies {
     }
 
     @Nullable
-    QueueStore existingStore(long number) {
+    CheckpointedStore existingStore(long number) {
         Queue queue = queues.get(number);
         return queue == null ? null : queue.store;
     }
@@ -199,8 +199,8 @@ public final class BodyStore implements Bodies {
                 .orElse(-1);
     }
 
-    Map<Long, QueueStore> stores() {
-        Map<Long, QueueStore> stores = new TreeMap<>();
+    Map<Long, CheckpointedStore> stores() {
+        Map<Long, CheckpointedStore> stores = new TreeMap<>();
         queues.forEach((number, queue) -> stores.put(number, queue.store));
         return stores;
     }
@@ -332,7 +332,7 @@ public final class BodyStore implements Bodies {
                 memoryBytesAtSpill = memoryBytes.get();
             }
         });
-        Map<Long, QueueStore> stores = stores();
+        Map<Long, CheckpointedStore> stores = stores();
         new SpaceReclaimer(disk, stores, frozen.bounds(), segmentBytes, live, new ReclaimerHost(frozen)).run();
         diskUse = new DiskUse(stores);
         return list(frozen);
@@ -419,7 +419,7 @@ public final class BodyStore implements Bodies {
         }
 
         @Override
-        public boolean replace(QueueStore store, Compaction copied) {
+        public boolean replace(CheckpointedStore store, Compaction copied) {
             synchronized (BodyStore.this) {
                 boolean valid = activeFreeze == frozen && copied.isComplete(); // releases are deferred while frozen
                 if (valid) {
@@ -612,8 +612,8 @@ public final class BodyStore implements Bodies {
         return released;
     }
 
-    private QueueStore store(long queue) {
-        return QueueStore.forCheckpoints(
+    private CheckpointedStore store(long queue) {
+        return new CheckpointedStore(
                 files, Segments.path(directory, String.valueOf(queue)), queue, seed + queue * SEED_STEP, segmentBytes);
     }
 }

@@ -4,9 +4,9 @@ import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.ShortageException;
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.IntactRecords;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.SegmentCompactor;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ final class DamagedSegment {
     static final long NOT_SCHEDULED = -1;
 
     final long queue;
-    final QueueStore store;
+    final CheckpointedStore store;
     final QueueSegment segment;
 
     /** The number of gaps that its scheduled rewrite may have. */
@@ -44,7 +44,8 @@ final class DamagedSegment {
     /** The intact records of the file up to a length, and of its originals. */
     private record Scan(long length, List<IntactRecords> files) {}
 
-    DamagedSegment(Disk disk, long queue, QueueStore store, QueueSegment segment, Consumer<DamagedSegment> onScan) {
+    DamagedSegment(
+            Disk disk, long queue, CheckpointedStore store, QueueSegment segment, Consumer<DamagedSegment> onScan) {
         this.disk = disk;
         this.queue = queue;
         this.store = store;

@@ -1,7 +1,7 @@
 package io.ngrid.storage.checkpoint;
 
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.SplicedLayout;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,10 +21,10 @@ final class DiskUse {
     /** For each shared log segment, by its number, the total size of it and of all earlier shared ones. */
     private final NavigableMap<Long, Long> sharedUpTo = new TreeMap<>();
 
-    DiskUse(Map<Long, QueueStore> stores) {
+    DiskUse(Map<Long, CheckpointedStore> stores) {
         long total = 0;
         List<Map.Entry<Long, Long>> queues = new ArrayList<>();
-        for (Map.Entry<Long, QueueStore> queue : stores.entrySet()) {
+        for (Map.Entry<Long, CheckpointedStore> queue : stores.entrySet()) {
             long length = 0;
             for (QueueSegment segment : queue.getValue().segments()) {
                 length += segment.length();

@@ -7,7 +7,7 @@ import io.ngrid.storage.file.ParallelTasks;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.StorageFailures;
-import io.ngrid.storage.segment.QueueStore;
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.SplicedSegment;
 import io.ngrid.storage.segment.StoreMark;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class QueueAppends {
     private final Disk disk;
     private final String directory;
     private final long time;
-    private final Map<QueueStore, Append> appends = new LinkedHashMap<>();
+    private final Map<CheckpointedStore, Append> appends = new LinkedHashMap<>();
 
     /** Work that must not wait until all queues are written. */
     interface BetweenRounds {
@@ -48,7 +48,7 @@ final class QueueAppends {
     }
 
     /** @param sealUpTo a segment that starts at or before this sequence receives none of the bodies */
-    void add(QueueStore store, List<LogSharing.Run> runs, long sealUpTo) {
+    void add(CheckpointedStore store, List<LogSharing.Run> runs, long sealUpTo) {
         if (!runs.isEmpty()) {
             appends.put(store, new Append(store, runs, sealUpTo));
         }
@@ -74,7 +74,7 @@ final class QueueAppends {
     }
 
     /** Makes the bodies of some queues durable now, and exempts them from a rollback. Only between rounds. */
-    void commit(List<QueueStore> stores) throws IOException {
+    void commit(List<CheckpointedStore> stores) throws IOException {
         List<Append> early =
                 stores.stream().map(appends::get).filter(Objects::nonNull).toList();
         writeUnstarted(early);
@@ -94,7 +94,7 @@ final class QueueAppends {
     }
 
     private final class Append {
-        private final QueueStore store;
+        private final CheckpointedStore store;
         private final StoreMark before;
         private final List<LogSharing.Run> runs;
         private final long sealUpTo;
@@ -102,7 +102,7 @@ final class QueueAppends {
         private boolean started;
         private long unsyncedBytes;
 
-        Append(QueueStore store, List<LogSharing.Run> runs, long sealUpTo) {
+        Append(CheckpointedStore store, List<LogSharing.Run> runs, long sealUpTo) {
             this.sealUpTo = sealUpTo;
             this.store = store;
             this.before = store.mark();

@@ -11,8 +11,8 @@ import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.storage.segment.SegmentFiles;
 import java.io.IOException;
@@ -284,8 +284,8 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     private void writeOriginal(
             long queue, ListedSegment copy, List<Long> sequences, LongFunction<byte @Nullable []> own)
             throws IOException {
-        QueueStore original = QueueStore.forCheckpoints(
-                new SegmentFiles(disk, 1), queueDirectory(queue), queue, index, Long.MAX_VALUE);
+        CheckpointedStore original =
+                new CheckpointedStore(new SegmentFiles(disk, 1), queueDirectory(queue), queue, index, Long.MAX_VALUE);
         try {
             for (long sequence : sequences) {
                 byte[] body = own.apply(sequence);

@@ -12,6 +12,7 @@ import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.DamagedMetadata;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.SegmentCompactor;
@@ -108,7 +109,7 @@ public final class SegmentRepairs implements Repairs {
             return false;
         }
         long queue = Long.parseLong(name.group(1));
-        QueueStore store = bodies.existingStore(queue);
+        CheckpointedStore store = bodies.existingStore(queue);
         QueueSegment segment = store == null ? null : store.find(Long.parseLong(name.group(2)));
         if (store != null
                 && segment != null
@@ -118,7 +119,7 @@ public final class SegmentRepairs implements Repairs {
         return true;
     }
 
-    private void report(long queue, QueueStore store, QueueSegment segment, String damage) {
+    private void report(long queue, CheckpointedStore store, QueueSegment segment, String damage) {
         if (segment.damage() == null) {
             segment.markDamaged(damage);
             discovered(queue, store, segment);
@@ -126,7 +127,7 @@ public final class SegmentRepairs implements Repairs {
     }
 
     /** Finds a deleted or replaced segment before a checkpoint appends to it, because its fsync would fail the node [D1]. */
-    void checkPresent(long queue, QueueStore store) throws IOException {
+    void checkPresent(long queue, CheckpointedStore store) throws IOException {
         List<QueueSegment> segments = store.segments();
         QueueSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
         if (last != null && last.damage() == null && !last.isPresent(disk)) {
@@ -134,7 +135,7 @@ public final class SegmentRepairs implements Repairs {
         }
     }
 
-    private void discovered(long queue, QueueStore store, QueueSegment segment) {
+    private void discovered(long queue, CheckpointedStore store, QueueSegment segment) {
         track(queue, store, segment).forgetScan();
         discoveries.incrementAndGet();
         if (segment.damage() != null) {
@@ -145,7 +146,7 @@ public final class SegmentRepairs implements Repairs {
         }
     }
 
-    private DamagedSegment track(long queue, QueueStore store, QueueSegment segment) {
+    private DamagedSegment track(long queue, CheckpointedStore store, QueueSegment segment) {
         return byPath.computeIfAbsent(
                 segment.path(), path -> new DamagedSegment(disk, queue, store, segment, this::limitScans));
     }
@@ -166,7 +167,7 @@ public final class SegmentRepairs implements Repairs {
     @Override
     public CheckProgress.@Nullable Position checkBefore(CheckProgress.Position position) {
         for (long queue = position.queue(); queue >= 0; queue = bodies.queueBefore(queue)) {
-            QueueStore store = bodies.existingStore(queue);
+            CheckpointedStore store = bodies.existingStore(queue);
             long end = queue == position.queue() ? position.first() : Long.MAX_VALUE;
             QueueSegment segment = store == null
                     ? null
@@ -194,7 +195,7 @@ public final class SegmentRepairs implements Repairs {
      *
      * @throws CorruptionException if this node has no intact copy
      */
-    byte @Nullable [] read(long queue, QueueStore store, long sequence) throws IOException {
+    byte @Nullable [] read(long queue, CheckpointedStore store, long sequence) throws IOException {
         for (QueueSegment segment = store.find(sequence); segment != null; segment = store.find(sequence)) {
             byte[] body = null;
             try {
@@ -222,7 +223,7 @@ public final class SegmentRepairs implements Repairs {
     }
 
     private @Nullable DamagedSegment find(long queue, long sequence) {
-        QueueStore store = bodies.existingStore(queue);
+        CheckpointedStore store = bodies.existingStore(queue);
         QueueSegment segment = store == null ? null : store.find(sequence);
         return segment == null ? null : byPath.get(segment.path());
     }

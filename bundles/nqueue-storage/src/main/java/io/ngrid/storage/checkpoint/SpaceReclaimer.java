@@ -5,8 +5,8 @@ import io.ngrid.spi.storage.Checkpoints.LiveBodies;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.storage.file.ParallelTasks;
+import io.ngrid.storage.segment.CheckpointedStore;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.SegmentCompactor.Compaction;
 import io.ngrid.storage.segment.SplicedLayout;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class SpaceReclaimer {
     /** The body store during the checkpoint. Called by several threads. */
     interface Host {
         /** Switches readers to a copy. Returns false if it does not hold exactly the live elements. */
-        boolean replace(QueueStore store, Compaction copied);
+        boolean replace(CheckpointedStore store, Compaction copied);
 
         /** Whether the rest should be left to the next checkpoint, given the bytes read and written so far. */
         boolean shouldPostpone(long workBytes);
@@ -54,10 +54,10 @@ final class SpaceReclaimer {
         void damaged(CorruptionException damage);
     }
 
-    private record Owned(long queue, QueueStore store, QueueSegment segment) {}
+    private record Owned(long queue, CheckpointedStore store, QueueSegment segment) {}
 
     private final Disk disk;
-    private final Map<Long, QueueStore> stores;
+    private final Map<Long, CheckpointedStore> stores;
     private final Map<Long, Long> bounds;
     private final long segmentBytes;
     private final LiveBodies live;
@@ -70,7 +70,7 @@ final class SpaceReclaimer {
     /** @param bounds the last sequence of each queue that belongs to the checkpoint */
     SpaceReclaimer(
             Disk disk,
-            Map<Long, QueueStore> stores,
+            Map<Long, CheckpointedStore> stores,
             Map<Long, Long> bounds,
             long segmentBytes,
             LiveBodies live,

@@ -42,7 +42,7 @@ public final class SegmentCompactor {
     /**
      * Compacts a sparse segment and its eligible neighbours into one file, which takes the name of the first. The
      * others are deleted. A crash leaves either the originals, or the copy followed by some originals, which
-     * {@link QueueStore#recover} recognizes by their positions.
+     * {@link StandaloneStore#recover} recognizes by their positions.
      *
      * @param isLive selects the elements to keep, based on durable state only
      */
@@ -87,7 +87,7 @@ public final class SegmentCompactor {
         segments.all().stream().filter(segment -> segment.path.equals(path)).forEach(segment -> segment.corrupt = true);
     }
 
-    /** A run of segments and their compacted copy. Both exist on disk until {@link QueueStore#replace} and {@link #drop}. */
+    /** A run of segments and their compacted copy. Both exist on disk until {@link CheckpointedStore#replace} and {@link #drop}. */
     public record Compaction(List<QueueSegment> run, QueueSegment copy) {
         /** Returns whether the copy contains exactly the live elements of the run. */
         public boolean isComplete() {
@@ -121,7 +121,7 @@ public final class SegmentCompactor {
         replaced.addAll(copied.run);
     }
 
-    /** Returns the segments that were {@linkplain QueueStore#replace replaced} but not yet deleted. */
+    /** Returns the segments that were {@linkplain CheckpointedStore#replace replaced} but not yet deleted. */
     public List<QueueSegment> replaced() {
         return List.copyOf(replaced);
     }

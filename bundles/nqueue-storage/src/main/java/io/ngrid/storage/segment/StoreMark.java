@@ -3,7 +3,7 @@ package io.ngrid.storage.segment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A savepoint of a fully synced {@link QueueStore}, to which it can {@linkplain QueueStore#rollBack roll back}.
+ * A savepoint of a fully synced {@link CheckpointedStore}, to which it can {@linkplain CheckpointedStore#rollBack roll back}.
  *
  * @param tail the end of the active segment, or null if there was none
  */

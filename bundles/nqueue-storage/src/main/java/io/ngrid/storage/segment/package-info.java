@@ -3,6 +3,7 @@
  *
  * <ul>
  *   <li>{@link QueueStore} manages the {@link QueueSegment} files of one queue.
+ *   <li>{@link StandaloneStore} and {@link CheckpointedStore} extend it for those two uses.
  *   <li>{@link SegmentFiles} limits their open file descriptors.
  *   <li>{@link Preallocation} zero-fills space ahead of the records.
  *   <li>{@link UnsyncedSegments} tracks the sealed segments that still need an fsync.
