@@ -3,6 +3,7 @@ package io.ngrid.node;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.backup.ClusterBootstrap;
 import io.ngrid.node.backup.Exporter;
+import io.ngrid.node.backup.IntactData;
 import io.ngrid.node.backup.Salvage;
 import io.ngrid.node.backup.SavedGrid;
 import io.ngrid.spi.settings.UserPaths;
@@ -11,7 +12,6 @@ import io.ngrid.spi.view.Selection;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +39,9 @@ public final class NGridBackups {
         UserPaths.check(dataDirectory);
         StorageFactory storage = NGridNodes.loadService(StorageFactory.class);
         try (SavedGrid grid = SavedGrid.open(storage, backup, true, progress)) {
-            Optional<String> lost = Salvage.forRestore(grid, Selection.ALL, progress);
-            ClusterBootstrap.restore(storage, grid, node, dataDirectory, new SecureRandom());
-            lost.ifPresent(summary -> progress.accept("restored with losses: " + summary));
+            IntactData data = Salvage.forRestore(grid, Selection.ALL, progress);
+            ClusterBootstrap.restore(storage, data, node, dataDirectory, new SecureRandom());
+            data.lossSummary().ifPresent(summary -> progress.accept("restored with losses: " + summary));
         }
     }
 

@@ -40,7 +40,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -356,10 +355,13 @@ public final class Backups {
         ProgressReporter progress = new ProgressReporter(listener);
         try (SavedGrid grid = SavedGrid.open(
                 storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
-            Optional<String> lost = Salvage.forRestore(grid, selection, progress::report);
-            List<String> skipped = DeadLetterMerge.apply(grid, selection, currentState(), this::elements, progress);
-            String loaded = load(append, true, progress, to -> grid.streamTo(selection, to)) + appended(skipped);
-            return lost.map(summary -> "DAMAGED, " + summary + "; " + loaded).orElse(loaded);
+            IntactData data = Salvage.forRestore(grid, selection, progress::report);
+            List<String> skipped = new ArrayList<>();
+            IntactData merged = DeadLetterMerge.apply(data, currentState(), this::elements, progress, skipped::add);
+            String loaded = load(append, true, progress, merged::streamTo) + appended(skipped);
+            return data.lossSummary()
+                    .map(summary -> "DAMAGED, " + summary + "; " + loaded)
+                    .orElse(loaded);
         }
     }
 

@@ -32,13 +32,14 @@ public final class ClusterBootstrap {
     /**
      * Creates the directory of an offline restore. Its node serves alone, or forms a cluster with its listed peers [M10].
      *
-     * @param grid the initial content
+     * @param data the initial content
      * @param directory must be missing or empty
      * @param random generates the cluster and storage IDs
      */
     public static void restore(
-            StorageFactory storage, SavedGrid grid, NodeId node, Path directory, RandomGenerator random) {
-        GridState old = grid.state();
+            StorageFactory storage, IntactData data, NodeId node, Path directory, RandomGenerator random) {
+        SavedGrid grid = data.grid();
+        GridState old = data.queues().state();
         Configuration source = old.configuration(); // it names the cluster too, so a lost identity does not matter
         // A salvage can lose different elements on each node, and an operator can give each another token floor.
         String content = (source == null ? grid.identity().cluster() : source.cluster()) + " " + grid.last() + " "
@@ -46,7 +47,7 @@ public final class ClusterBootstrap {
                 + old.locks().lastToken() + " "
                 + old.queues().values().map(QueueState::totalSize).mkString(" ");
         int level = Math.max(old.level(), FeatureLevel.CONTINUED_SEQUENCES); // [M11]
-        create(storage, grid, node, directory, random, 0, level, new Restore(ClusterId.ofRestore(content), false));
+        create(storage, data, node, directory, random, 0, level, new Restore(ClusterId.ofRestore(content), false));
     }
 
     /**
@@ -57,14 +58,15 @@ public final class ClusterBootstrap {
      */
     static ClusterId create(
             StorageFactory storage,
-            SavedGrid grid,
+            IntactData data,
             NodeId node,
             Path directory,
             RandomGenerator random,
             long epoch,
             int level,
             @Nullable Restore restore) {
-        GridState old = grid.state();
+        SavedQueues saved = data.queues();
+        GridState old = saved.state();
         ClusterId cluster = new ClusterId(new UUID(random.nextLong(), random.nextLong()));
         StorageId storageId = new StorageId(new UUID(random.nextLong(), random.nextLong()));
         Configuration configuration = new Configuration(cluster, List.of(new Member(node, storageId)), 0, level);
@@ -75,12 +77,12 @@ public final class ClusterBootstrap {
         Map<Long, Consumer<SavedState.BodySink>> bodies = new TreeMap<>();
         for (QueueState queue : state.queues().values()) {
             if (queue.totalSize() > 0) {
-                bodies.put(queue.created(), sink -> grid.bodies(queue.created(), sink));
+                bodies.put(queue.created(), sink -> saved.bodies(queue.created(), sink));
             }
             if (queue.totalSize() > 0 && queue.nextReason() > 1) {
                 bodies.put(
                         queue.reasonsKey(),
-                        sink -> grid.reasons(queue.created(), SavedReasons.replacingLost(sink, cause -> {})));
+                        sink -> saved.reasons(queue.created(), SavedReasons.replacingLost(sink, cause -> {})));
             }
         }
         storage.create(

@@ -12,10 +12,8 @@ import io.ngrid.spi.Digests;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.ElementStore;
-import io.ngrid.spi.view.Selection;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,21 +55,20 @@ final class DeadLetterMerge {
     }
 
     /**
-     * Removes the elements to omit from the saved data.
+     * Returns the saved data without the elements to omit.
      *
      * @param current the state of the cluster
      * @param stores opens a queue of the cluster by its name
-     * @return notes for the operator
+     * @param notes receives notes for the operator
      */
-    static List<String> apply(
-            SavedGrid grid,
-            Selection selection,
+    static IntactData apply(
+            IntactData data,
             GridState current,
             Function<String, ElementStore> stores,
-            ProgressReporter progress) {
-        List<String> notes = new ArrayList<>();
+            ProgressReporter progress,
+            Consumer<String> notes) {
         Map<Long, Set<Long>> omissions = new HashMap<>();
-        grid.byTarget(selection).forEach((name, saved) -> {
+        data.selected().byTarget().forEach((name, saved) -> {
             QueueState target = current.queue(name);
             if (target == null || target.deadLetters() == null) {
                 return;
@@ -80,7 +78,7 @@ final class DeadLetterMerge {
                 return;
             }
             Runnable step = () -> progress.reportIfDue(() -> "comparing the dead letters of queue " + name);
-            grid.elements(saved, (element, sequence) -> {
+            data.queues().elements(saved, (element, sequence) -> {
                 merge.consider(sequence, element);
                 step.run();
             });
@@ -88,14 +86,13 @@ final class DeadLetterMerge {
             merge.matchSequences(store, step);
             merge.matchFailures(store, step);
             if (!merge.omitted.isEmpty()) {
-                notes.add("skipped " + Units.count(merge.omitted.size(), "element") + " that queue " + name
+                notes.accept("skipped " + Units.count(merge.omitted.size(), "element") + " that queue " + name
                         + " already has as dead letters, or has retried");
             }
-            merge.omitBeyondLimit().ifPresent(notes::add);
+            merge.omitBeyondLimit().ifPresent(notes);
             omissions.put(saved.created(), merge.omitted);
         });
-        grid.remove(omissions);
-        return notes;
+        return data.without(omissions);
     }
 
     /** Any other element that is still queued is loaded again, as {@code --append} promises. */

@@ -33,9 +33,9 @@ public record Exporter(
         Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), 1 << 16);
         try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
             notes.accept(grid.origin());
-            boolean complete = Salvage.forExport(grid, selection, notes);
-            grid.streamTo(selection, new JsonLinesWriter(writer, classes, notes));
-            return complete;
+            IntactData data = Salvage.forExport(grid, selection, notes);
+            data.streamTo(new JsonLinesWriter(writer, classes, notes));
+            return data.isComplete();
         }
     }
 
@@ -45,7 +45,7 @@ public record Exporter(
         try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
             notes.accept(grid.origin());
             Salvage.describe(grid, notes);
-            grid.streamElement(selection, sequence, new JsonLinesWriter(writer, classes, notes), notes);
+            SingleElement.stream(grid, selection, sequence, new JsonLinesWriter(writer, classes, notes), notes);
         }
     }
 }

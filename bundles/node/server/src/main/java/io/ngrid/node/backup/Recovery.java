@@ -126,7 +126,8 @@ public final class Recovery {
             Identity old = grid.identity();
             String givenUp = GIVEN_UP + "/" + old.cluster();
             validate(disk, request, grid.last(), givenUp);
-            Losses losses = grid.removeLost(Selection.ALL);
+            IntactData data = IntactData.of(grid, Selection.ALL);
+            Losses losses = data.losses();
             grid.damage()
                     .forEach(damage ->
                             LOG.warn("event=recovery_loss {}", damage.cause().getMessage()));
@@ -134,7 +135,7 @@ public final class Recovery {
             delete(disk, STAGING_DIRECTORY);
             ClusterId cluster = ClusterBootstrap.create(
                     storage,
-                    grid,
+                    data,
                     old.node(),
                     directory.resolve(STAGING_DIRECTORY),
                     random,

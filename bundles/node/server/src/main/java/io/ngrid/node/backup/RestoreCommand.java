@@ -54,9 +54,14 @@ public final class RestoreCommand {
             try (SavedGrid grid = SavedGrid.open(
                     storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
                 out.println("restoring " + Printable.of(grid.origin()));
-                lost = Salvage.forRestore(grid, Selection.ALL, line -> out.println(Printable.of(line)));
-                raiseTokens(grid, parsed.option("--token-floor"));
-                ClusterBootstrap.restore(storage, grid, node, directory, new SecureRandom());
+                IntactData data = Salvage.forRestore(grid, Selection.ALL, line -> out.println(Printable.of(line)));
+                lost = data.lossSummary();
+                ClusterBootstrap.restore(
+                        storage,
+                        withTokenFloor(data, parsed.option("--token-floor")),
+                        node,
+                        directory,
+                        new SecureRandom());
             }
             String verdict = lost.map(summary -> "DAMAGED, " + Printable.of(summary) + ". ")
                     .orElse("OK ");
@@ -69,14 +74,14 @@ public final class RestoreCommand {
         }
     }
 
-    private static void raiseTokens(SavedGrid grid, @Nullable String floor) {
+    private static IntactData withTokenFloor(IntactData data, @Nullable String floor) {
         if (floor == null) {
-            return;
+            return data;
         }
         if (!floor.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException(
                     "--token-floor " + Printable.value(floor) + " is not allowed: a whole number of up to 18 digits");
         }
-        grid.raiseTokens(Long.parseLong(floor));
+        return data.withTokenFloor(Long.parseLong(floor));
     }
 }

@@ -78,7 +78,8 @@ class RecoveryTest {
         try (SavedGrid grid = SavedGrid.open(storage, data, true, file -> {})) {
             grid.requireIntact();
             return new Summary(
-                    grid.identity(), grid.state().queues().get("q").get().size());
+                    grid.identity(),
+                    grid.queues().state().queues().get("q").get().size());
         }
     }
 
