@@ -44,6 +44,28 @@ import org.slf4j.LoggerFactory;
 /**
  * Supervises a node's replicated group: forms or recovers it, reopens it after a snapshot or a resource shortage,
  * degrades it after a failure, and drops it when the node must start from scratch. Event loop only.
+ *
+ * <p>Four objects and the group determine the node's {@link #state}. These are their combinations between two tasks of the event loop.
+ * The first row that matches applies, and a dash stands for any value.
+ *
+ * <pre>
+ *   lifecycle  suspension  restore  formation  group   state
+ *   ---------  ----------  -------  ---------  ------  -----------------------------------------------------------------
+ *   starting   inactive    -        stopped    none    STARTING
+ *   closed     inactive    -        -          none    CLOSED
+ *   degraded   inactive    -        stopped    either  DEGRADED; a group is degraded too
+ *   open       active      -        stopped    none    STARTING, until the suspended step succeeds
+ *   removed    inactive    -        running    either  REFUSED
+ *   open       inactive    closed   running    none    FORMING, or REFUSED if this node's restore meets other data
+ *   open       inactive    closed   running    open    FORMING, until the listed peers are voters
+ *   open       inactive    open     running    none    FORMING, or REFUSED if a cluster refuses or excludes this node
+ *   open       inactive    open     running    open    ELECTING, FOLLOWER or LEADER, or DEGRADED while the states differ
+ * </pre>
+ *
+ * <p>A removed lifecycle is also open, so it can be suspended. Formation keeps running beside an open group, because it answers nodes
+ * that join. It also keeps running in the suspension that loads a large snapshot, and {@link #dropCluster} starts it even on a degraded node.
+ *
+ * <p>Degrading or closing the node ends the suspension. Only {@link #refill} makes a degraded node open again.
  */
 final class GroupSupervisor implements GroupHost {
     private static final Logger LOG = LoggerFactory.getLogger(GroupSupervisor.class);
