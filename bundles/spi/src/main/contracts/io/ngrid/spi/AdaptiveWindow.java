@@ -5,20 +5,38 @@ package io.ngrid.spi;
  *
  * <p>The bytes that completed while an item was in flight, divided by its latency, are a sample of the rate. A late item sets the limit from
  * that rate. A timely one only raises it, because the sender may have had too little to send.
+ *
+ * <p>The private constants are tuned, not derived. Each names a test that fails with another value, by default in {@code AdaptiveWindowTest}.
  */
 public final class AdaptiveWindow {
+    /** The queue that the target allows on each link. At 200 ms, {@code fillsALinkThatHasBecomeSlowerWithoutALongQueue} fails. */
     private static final long QUEUE_NANOS = 100_000_000;
+
+    /** The links that a call crosses. At 1, {@code LoadTest.aFollowerKeepsADistantLeadersPortBusyWithSmallElements} fails. */
+    private static final int LINKS_PER_CALL = 2;
+
+    /**
+     * The target is this multiple of the latency without a queue, plus the allowed queue. At 1, {@code laterSenderGetsAnEqualShare} fails,
+     * and at 3, {@code fillsALinkThatHasBecomeSlowerWithoutALongQueue}.
+     */
+    private static final int BASE_LATENCIES = 2;
 
     /** The highest target, in election timeouts. A call on a follower takes two round trips, and waits for up to two fsyncs. */
     public static final int MAX_TARGET_TIMEOUTS = 2;
 
-    /** A connection's window can double this often from its minimum. */
+    /** A connection's window can double this often from its minimum. At 4, {@code laterSenderGetsAnEqualShare} fails. */
     private static final int DOUBLINGS = 7;
 
+    /** Each doubling lowers the highest target by its initial value divided by this. Without that, {@code laterSenderGetsAnEqualShare} fails. */
+    private static final int TARGET_STEP_DIVISOR = 20;
+
+    /** The inverse weight of a new item in the average size. At 1, {@code smallFastItemDoesNotShrinkTheWindow} fails. */
     private static final int SIZE_SMOOTHING = 8;
 
-    private final long minBytes;
+    /** An item is unusually small below the average size divided by this. If none is, {@code smallFastItemDoesNotShrinkTheWindow} fails. */
+    private static final int SMALL_ITEM_DIVISOR = 2;
 
+    private final long minBytes;
     private final long maxBytes;
     private final long minTargetNanos;
     private final long maxTargetNanos;
@@ -34,7 +52,6 @@ public final class AdaptiveWindow {
 
     private AdaptiveWindow(long minBytes, long initialBytes, long maxBytes, long minTargetNanos, long maxTargetNanos) {
         this.minBytes = minBytes;
-
         this.maxBytes = maxBytes;
         this.minTargetNanos = minTargetNanos;
         this.maxTargetNanos = maxTargetNanos;
@@ -63,7 +80,7 @@ public final class AdaptiveWindow {
      * @return the window
      */
     public static AdaptiveWindow ofCalls(long minBytes, long maxBytes, long maxTargetNanos) {
-        return new AdaptiveWindow(minBytes, minBytes, maxBytes, 2 * QUEUE_NANOS, maxTargetNanos);
+        return new AdaptiveWindow(minBytes, minBytes, maxBytes, LINKS_PER_CALL * QUEUE_NANOS, maxTargetNanos);
     }
 
     /**
@@ -110,7 +127,7 @@ public final class AdaptiveWindow {
         }
         // The base rises only if this sender had no queue, or the window would grow with its own delay.
         // It ignores unusually small items, because on a slow link their latency leaves no time to transfer the others.
-        if ((latencyNanos < baseNanos || mark >= minimalFrom) && bytes >= averageBytes / 2) {
+        if ((latencyNanos < baseNanos || mark >= minimalFrom) && bytes >= averageBytes / SMALL_ITEM_DIVISOR) {
             baseNanos = latencyNanos;
         }
         long inFlight = completedBytes - mark;
@@ -141,7 +158,7 @@ public final class AdaptiveWindow {
     /** The highest target falls as the window grows, so that senders that share a queue converge to equal windows. */
     private long targetNanos() {
         int doublings = Math.min(DOUBLINGS, Long.numberOfLeadingZeros(minBytes) - Long.numberOfLeadingZeros(limit));
-        long highest = maxTargetNanos - maxTargetNanos / 20 * doublings;
-        return Math.max(minTargetNanos, Math.min(2 * baseNanos + minTargetNanos, highest));
+        long highest = maxTargetNanos - maxTargetNanos / TARGET_STEP_DIVISOR * doublings;
+        return Math.max(minTargetNanos, Math.min(BASE_LATENCIES * baseNanos + minTargetNanos, highest));
     }
 }

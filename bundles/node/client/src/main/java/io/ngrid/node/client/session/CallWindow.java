@@ -5,13 +5,49 @@ import io.ngrid.spi.AdaptiveWindow;
 /**
  * Limits the writes or the reads that a proxy has in flight to what the cluster answers promptly, and estimates the response time [R8]. A call
  * counts with its request and its expected answer. Event loop only; no method allocates [D5].
+ *
+ * <p>The constants are tuned, not derived. Each names a test that fails with another value, if one is known.
  */
 final class CallWindow {
+    /** The expected answer before any is measured. At 0, {@code FlowControlTest.writeDoesNotOvertakeReadsThatWaitForTheirWindow} fails. */
     private static final long INITIAL_ANSWER_BYTES = 4 << 10;
+
+    /** The inverse weight of a new answer in the moving average. */
     private static final int ANSWER_SMOOTHING = 8;
-    private static final long MAX_JITTER_NANOS = 1_000_000_000;
+
+    /**
+     * The response time from which batches are limited. Without that limit,
+     * {@code LoadTest.aFollowerKeepsADistantLeadersPortBusyWithSmallElements} fails.
+     */
     private static final long SLOW_NANOS = 100_000_000;
+
+    /** A limited batch is the window divided by this, but at least {@link #MIN_BATCH_BYTES}. */
+    private static final int BATCHES_PER_WINDOW = 4;
+
     private static final long MIN_BATCH_BYTES = 32 << 10;
+
+    /** The response times that a queued call must have left. At 1, {@code FlowControlTest.callsThatWouldTimeOutInFlightAreNotSent} fails. */
+    private static final int RESERVED_RESPONSE_TIMES = 2;
+
+    /**
+     * The further response times that it must have left, up to {@link #MAX_JITTER_NANOS}. At 0,
+     * {@code LoadTest.callersThatCannotBlockGetDefiniteResults} fails.
+     */
+    private static final int JITTER_RESPONSE_TIMES = 3;
+
+    private static final long MAX_JITTER_NANOS = 1_000_000_000;
+
+    /**
+     * A call is early while it has its timeout divided by this left. It needs less reserve. If every call is early,
+     * {@code FlowControlTest.callsThatWouldTimeOutInFlightAreNotSent} fails.
+     */
+    private static final int EARLY_TIMEOUT_DIVISOR = 2;
+
+    /** An early call needs one response time, and a margin of that time divided by this. */
+    private static final int EARLY_MARGIN_DIVISOR = 4;
+
+    /** A call is fresh until it has waited for its timeout divided by this. A fresh call needs no reserve. */
+    private static final int FRESH_TIMEOUT_DIVISOR = 10;
 
     private final AdaptiveWindow window;
     private long chargedBytes;
@@ -38,7 +74,9 @@ final class CallWindow {
 
     /** The largest batch. A window that travels as one batch would leave each slow link idle while it crosses the next one. */
     long batchBytes() {
-        return responseNanos() < SLOW_NANOS ? Long.MAX_VALUE : Math.max(MIN_BATCH_BYTES, window.limit() / 4);
+        return responseNanos() < SLOW_NANOS
+                ? Long.MAX_VALUE
+                : Math.max(MIN_BATCH_BYTES, window.limit() / BATCHES_PER_WINDOW);
     }
 
     /** The bytes that may be pending if the last call is to be sent within a time. */
@@ -100,10 +138,12 @@ final class CallWindow {
      */
     boolean isTooLate(PendingCall<?> call, long now) {
         long expected = responseNanos();
-        long needed = 2 * expected + Math.min(3 * expected, MAX_JITTER_NANOS);
         long left = call.deadline - now;
-        return left < needed
-                && left < Math.max(call.timeoutNanos / 2, expected + expected / 4)
-                && left < call.timeoutNanos - call.timeoutNanos / 10;
+        long jitter = Math.min(JITTER_RESPONSE_TIMES * expected, MAX_JITTER_NANOS);
+        boolean hasReserve = left >= RESERVED_RESPONSE_TIMES * expected + jitter;
+        boolean isEarlyEnough =
+                left >= call.timeoutNanos / EARLY_TIMEOUT_DIVISOR && left >= expected + expected / EARLY_MARGIN_DIVISOR;
+        boolean isFresh = left >= call.timeoutNanos - call.timeoutNanos / FRESH_TIMEOUT_DIVISOR;
+        return !hasReserve && !isEarlyEnough && !isFresh;
     }
 }
