@@ -1,12 +1,18 @@
 package io.ngrid.spi.held;
 
 import io.ngrid.api.HeldEntry;
+import io.ngrid.api.LossPolicy;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
+import io.ngrid.api.consumer.EntryLeases.Stored;
+import io.ngrid.spi.held.EntryState.Put;
+import io.ngrid.spi.held.EntryState.Removal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -17,136 +23,89 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One held entry, until it is lost. Each of its writes requires the version that it wrote last, in the same cluster [Q52]. */
+/** Runs the {@link EntryState} of one held entry. It passes in events under its monitor, and sends the resulting writes outside it. */
 final class EntryHandle<V> implements HeldEntry<V> {
     private static final Logger LOG = LoggerFactory.getLogger(EntryHandle.class);
     private static final long CLOSE_SECONDS = 5;
-    private static final String TIMED_OUT = "this node could not renew it within its lease";
-    private static final String REPLACED = "it has expired, or another call has replaced or removed it";
-
-    /** What is known about the entry's relation to {@link #shared}. */
-    private enum Link {
-        /** The entry may have another owner, or none. */
-        UNKNOWN,
-        /** The entry has that owner, but expires unless a renewal lists it. */
-        WRITTEN,
-        /** The renewals of that owner include the entry. */
-        CONFIRMED
-    }
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     final String map;
-    final String cluster;
     final long leaseNanos;
     private final EntryOwner owner;
     private final HeldEntries all;
+    private final boolean resumes;
     private final Function<V, byte[]> encoder;
-
-    /** Only for a handle that resumes after a timeout. */
-    private final @Nullable Runnable afterLoss;
-
     private final ReentrantLock updates = new ReentrantLock();
     private final CompletableFuture<Boolean> removed = new CompletableFuture<>();
 
     // Guarded by this.
+    private final EntryState<SharedLease> state;
     private final List<LossNotice> notices = new ArrayList<>(0);
-    private Lease lease;
 
-    /** Null below feature level 13. */
-    private @Nullable SharedLease shared;
+    /** The owner whose number of handles includes this one. */
+    private @Nullable SharedLease counted;
 
-    private Link link = Link.UNKNOWN;
+    /** Whether the timer or the thread for writes has a step of the recovery, so that there is never a second one. */
+    private boolean recoveryScheduled;
 
-    /** When the last write or listing was acknowledged. An entry excludes no other writer, so a late loss is harmless. */
-    private long renewedAt;
+    private long nextAttempt = System.nanoTime();
 
-    /** Whether a handle that resumes has timed out. It counts as lost until its next renewal. */
-    private boolean lapsed;
-
-    private boolean unreportedLoss;
-
-    /** While an update is in flight, another version may be this handle's own. */
-    private boolean updating;
-
-    /** The owner whose renewal lists this version and is still unanswered. */
-    private @Nullable SharedLease listedBy;
-
-    private boolean removing;
-    private boolean lost;
-    private boolean closed;
-
-    /**
-     * @param afterLoss null for a handle that gives up after a timeout. It runs under this handle's lock, so it must neither block nor
-     *     take the lock of another entry
-     */
     EntryHandle(
             EntryOwner owner,
-            String cluster,
             String map,
-            Lease lease,
-            Function<V, byte[]> encoder,
-            @Nullable Runnable afterLoss) {
+            LossPolicy policy,
+            EntryState<SharedLease> state,
+            Function<V, byte[]> encoder) {
         this.owner = owner;
         this.all = owner.all;
-        this.cluster = cluster;
         this.map = map;
-        this.lease = lease;
-        this.leaseNanos = lease.nanos();
+        this.leaseNanos = state.lease().nanos();
+        this.resumes = policy == LossPolicy.HOLD_AGAIN;
+        this.state = state;
         this.encoder = encoder;
-        this.afterLoss = afterLoss;
-        this.renewedAt = all.clock.getAsLong();
+        countOwner();
     }
 
-    /** Records an acknowledged write. */
-    synchronized void written(long version, @Nullable SharedLease by) {
-        lease = new Lease(lease.key(), version, lease.nanos());
-        renewedAt = all.clock.getAsLong();
-        listedBy = null;
-        share(lost ? null : by);
-        link = by == null ? Link.UNKNOWN : Link.WRITTEN;
-    }
-
-    private void share(@Nullable SharedLease next) {
-        if (next == shared) {
-            return;
-        }
-        if (next != null) {
-            next.handles.incrementAndGet();
-        }
-        if (shared != null) {
-            shared.handles.decrementAndGet();
-        }
-        shared = next;
-        link = Link.UNKNOWN;
-    }
-
-    @Override
-    public boolean isHeld() {
-        EntryLeases node = all.nodes.current();
-        synchronized (this) {
-            return validLease(node) != null && !lapsed;
-        }
-    }
-
-    /** Looks for a loss. Returns null if the entry is closed, or lost for good. */
-    synchronized @Nullable Lease validLease(@Nullable EntryLeases node) {
-        if (lost || closed || (shared != null && shared.isReleased())) {
-            return null;
-        }
-        String current = clusterOf(node);
-        if (isOtherCluster(current)) {
-            lose("the cluster was restored or replaced");
-        } else if (afterLoss == null && hasTimedOut()) {
-            lose(TIMED_OUT);
-        } else if (node != null && !current.isEmpty() && !updating && node.isGone(map, lease)) {
-            lose(REPLACED);
-        } else if (afterLoss != null) {
-            boolean timedOut = hasTimedOut();
-            if (timedOut && !lapsed) {
-                report(TIMED_OUT);
+    /** Executes the effects of a change that do not block. If it runs out of memory, the next check repeats it [D5]. */
+    private void publish() {
+        countOwner();
+        String cause = state.unreportedLoss();
+        if (cause != null) {
+            if (resumes && !state.isClosed()) {
+                notices.replaceAll(LossNotice::forNextLoss);
             }
-            lapsed = timedOut;
+            notices.forEach(LossNotice::start);
+            all.logLoss(map, "a held entry is lost, because " + cause);
+            state.lossReported();
         }
-        return lost ? null : lease;
+        if (!recoveryScheduled && state.needsRecovery()) {
+            all.recover(this);
+            recoveryScheduled = true;
+        }
+        if (state.isFinished() || state.isClosed()) {
+            owner.forget(this);
+        }
+    }
+
+    private void countOwner() {
+        SharedLease next = state.owner();
+        if (next != counted) {
+            if (next != null) {
+                next.handles.incrementAndGet();
+            }
+            if (counted != null) {
+                counted.handles.decrementAndGet();
+            }
+            counted = next;
+        }
+    }
+
+    private void check(@Nullable EntryLeases node) {
+        state.check(
+                all.clock.getAsLong(),
+                clusterOf(node),
+                node != null && state.isRenewed() && node.isGone(map, state.lease()));
+        publish();
     }
 
     /** Empty if the cluster is unknown. */
@@ -154,109 +113,65 @@ final class EntryHandle<V> implements HeldEntry<V> {
         return node == null ? "" : node.clusterId();
     }
 
-    private boolean isOtherCluster(String current) {
-        return !current.isEmpty() && !current.equals(cluster);
+    @Override
+    public synchronized boolean isHeld() {
+        check(all.nodes.current());
+        return state.isHeld();
     }
 
-    private boolean hasTimedOut() {
-        long now = all.clock.getAsLong();
-        return now - renewedAt >= lease.nanos() && (shared == null || !shared.covers(now));
+    /** Looks for a loss, and repeats a failed removal. Returns whether the entry needs no further tick. */
+    boolean tick(@Nullable EntryLeases node) {
+        Removal<SharedLease> removal;
+        synchronized (this) {
+            check(node);
+            if (state.isFinished()) {
+                return true;
+            }
+            removal = state.startRemoval(clusterOf(node));
+        }
+        send(node, removal, task -> all.writes.schedule(0, task));
+        return false;
     }
 
-    /** The time since the cluster last acknowledged this very entry, in nanoseconds. */
     synchronized long age() {
-        return all.clock.getAsLong() - renewedAt;
+        return state.age(all.clock.getAsLong());
     }
 
-    synchronized Lease lease() {
-        return lease;
-    }
-
-    synchronized boolean isLostForGood() {
-        return lost;
-    }
-
-    synchronized boolean hasUnreportedLoss() {
-        return unreportedLoss;
-    }
-
-    synchronized void lossReported() {
-        unreportedLoss = false;
-    }
-
-    /** Whether renewals must still list this entry. */
     synchronized boolean needsListing() {
-        return link != Link.CONFIRMED && !lost && !closed;
+        return state.needsListing();
+    }
+
+    /** Looks for a loss. Returns the version that a renewal must list, if any. */
+    synchronized @Nullable Lease leaseToList(EntryLeases node) {
+        check(node);
+        return state.needsListing() ? state.lease() : null;
     }
 
     /** Chooses the owner whose next renewal lists this entry. Returns null if the cluster does not support owners. */
     synchronized @Nullable SharedLease joinOwner(EntryLeases node) {
-        if (!lost && !closed) {
-            share(nextOwner(node));
+        if (state.isRenewed()) {
+            state.joinOwner(nextOwner(node));
+            countOwner();
         }
-        return shared;
-    }
-
-    /**
-     * Returns whether a renewal of an owner is to list this entry, which is so unless an unanswered one does. Listing many entries again
-     * would only delay the answer.
-     */
-    synchronized boolean startListing(SharedLease by) {
-        boolean first = listedBy != by;
-        listedBy = by;
-        return first;
-    }
-
-    synchronized void endListing(@Nullable SharedLease by, long version) {
-        if (listedBy == by && version == lease.version()) {
-            listedBy = null;
-        }
+        return state.owner();
     }
 
     /** A node that has just started does not know the feature level yet. */
     private @Nullable SharedLease nextOwner(EntryLeases node) {
-        return shared != null || node.supportsOwners()
-                ? owner.sharedLease(map, lease.nanos(), afterLoss != null)
-                : null;
+        return state.owner() != null || node.supportsOwners() ? owner.sharedLease(map, leaseNanos, resumes) : null;
     }
 
-    /**
-     * Handles the result of a renewal that has listed this entry, unless an update has made it obsolete.
-     *
-     * @param by the owner that renews the entry from now on, if any
-     */
+    synchronized boolean startListing(SharedLease by) {
+        return state.startListing(by);
+    }
+
+    synchronized void endListing(@Nullable SharedLease by, long version) {
+        state.endListing(by, version);
+    }
+
     synchronized void renewed(long version, boolean found, @Nullable SharedLease by, long now) {
-        if (version != lease.version()) {
-            return;
-        }
-        if (found) {
-            renewedAt = now;
-            if (by != null && by == shared) {
-                link = Link.CONFIRMED;
-            }
-        } else if (!updating) {
-            lose(REPLACED);
-        }
-    }
-
-    private synchronized void lose(String cause) {
-        if (!lost && !closed) {
-            report(cause); // first, so that a failure is retried by the next check [D5]
-            lost = true;
-            share(null);
-            owner.forget(this);
-        }
-    }
-
-    private void report(String cause) {
-        notices.forEach(LossNotice::start);
-        if (afterLoss != null) {
-            afterLoss.run();
-        }
-        if (!lapsed) {
-            unreportedLoss = true;
-            all.logLoss(map, "a held entry is lost, because " + cause);
-        }
+        state.renewed(version, found, by, now);
+        publish();
     }
 
     @Override
@@ -264,52 +179,163 @@ final class EntryHandle<V> implements HeldEntry<V> {
         Objects.requireNonNull(value, "value");
         updates.lock();
         try {
-            return isHeld() && write(encoder.apply(value));
+            return acceptsUpdates() && write(encoder.apply(value));
         } finally {
             updates.unlock();
         }
     }
 
-    /** Like {@link #update}, but the caller must exclude concurrent calls. */
-    boolean write(byte[] value) {
-        return all.nodes.call(node -> write(node, value));
+    private synchronized boolean acceptsUpdates() {
+        check(all.nodes.current());
+        return state.acceptsUpdates() && !owner.hasEnded();
+    }
+
+    /** Requires the lock {@link #updates}. */
+    private boolean write(byte[] value) {
+        return admit(value) && all.nodes.call(node -> write(node, value));
+    }
+
+    private synchronized boolean admit(byte[] value) {
+        check(all.nodes.current());
+        boolean admitted = state.admitUpdate(value);
+        publish();
+        return admitted;
     }
 
     private boolean write(EntryLeases node, byte[] value) {
         var unused = node.awaitClusterId();
-        Lease expected;
+        Put put;
         SharedLease by;
         synchronized (this) {
-            expected = validLease(node);
-            if (expected == null) {
+            check(node);
+            by = state.isRenewed() ? nextOwner(node) : null;
+            put = state.startUpdate(value);
+            if (put == null) {
+                publish();
                 return false;
             }
-            by = nextOwner(node);
-            updating = true;
         }
         try {
-            long version = node.put(map, expected, value, by == null ? null : by.owner);
-            if (version == 0) {
-                lose(REPLACED);
-                return false;
+            long version;
+            try {
+                version = node.put(map, put.expected(), value, by == null ? null : by.owner);
+            } catch (RuntimeException | Error e) {
+                failed(put, e);
+                throw e;
             }
-            written(version, by);
-            var unusedOpen = all.add(this);
-            return true;
+            written(put, version, by);
+            return version != 0;
         } finally {
-            synchronized (this) {
-                updating = false;
-            }
-            removeIfClosed(Runnable::run);
+            removeIfClosed();
         }
+    }
+
+    private void written(Put put, long version, @Nullable SharedLease by) {
+        synchronized (this) {
+            state.written(put, version, by, all.clock.getAsLong());
+            publish();
+        }
+        if (version != 0) {
+            var unused = all.add(this); // a renewal must list the new version
+        }
+    }
+
+    private synchronized void failed(Put put, Throwable error) {
+        state.writeFailed(put, !(error instanceof NotExecutedException));
+        publish();
+    }
+
+    /**
+     * Passes the next write of the recovery to the thread for writes, if one is due. Runs on the timer.
+     *
+     * @param node null unless it can serve
+     * @return whether the timer can forget this entry
+     */
+    synchronized boolean recover(@Nullable EntryLeases node, long now) {
+        check(all.nodes.current());
+        if (!state.needsRecovery()) {
+            recoveryScheduled = false;
+            return true;
+        }
+        if (node == null || now - nextAttempt < 0) {
+            return false;
+        }
+        nextAttempt = now + RETRY_NANOS;
+        if (state.unwrittenValue() != null) {
+            all.writes.schedule(0, this::repeatUpdate);
+            return true;
+        }
+        String cluster = node.clusterId();
+        Stored stored = node.find(map, state.lookup(cluster));
+        Put put = state.planRewrite(cluster, stored, owner.hasWritten(stored));
+        if (put != null) {
+            all.writes.schedule(0, () -> rewrite(node, put));
+        }
+        return put != null;
+    }
+
+    private void repeatUpdate() {
+        updates.lock();
+        try {
+            byte[] latest;
+            synchronized (this) {
+                latest = state.unwrittenValue();
+            }
+            var unused = latest != null && write(latest);
+        } catch (RuntimeException e) {
+            logFailure(e);
+        } finally {
+            updates.unlock();
+        }
+        endRecoveryStep();
+    }
+
+    private void rewrite(EntryLeases node, Put put) {
+        SharedLease by;
+        synchronized (this) {
+            if (owner.hasEnded() || !state.startRewrite()) {
+                return; // the entry is closed or about to be, so no further step follows
+            }
+            by = nextOwner(node);
+        }
+        CompletableFuture<Long> write;
+        try {
+            write = node.putAsync(map, put.expected(), put.value(), by == null ? null : by.owner);
+        } catch (RuntimeException e) {
+            write = CompletableFuture.failedFuture(e);
+        }
+        var unused = write.whenComplete((version, error) -> {
+            try {
+                if (error == null) {
+                    written(put, version, by);
+                } else {
+                    Throwable cause =
+                            error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+                    failed(put, cause);
+                    logFailure(cause);
+                }
+            } finally {
+                endRecoveryStep();
+            }
+        });
+    }
+
+    private synchronized void endRecoveryStep() {
+        recoveryScheduled = false;
+        publish();
+    }
+
+    private void logFailure(Throwable error) {
+        all.logLoss(map, "the write that holds an entry again has failed, and is retried: " + error.getMessage());
     }
 
     @Override
     public synchronized void onLost(Runnable callback) {
         LossNotice notice = new LossNotice(owner, map, Objects.requireNonNull(callback, "callback"));
-        if (!closed) {
+        check(all.nodes.current());
+        if (!state.isClosed()) {
             notices.add(notice);
-            if (lost) {
+            if (state.isLost()) {
                 notice.start();
             }
         }
@@ -317,9 +343,15 @@ final class EntryHandle<V> implements HeldEntry<V> {
 
     @Override
     public void close() {
-        boolean wasHeld = markClosed();
-        removeIfClosed(Runnable::run);
-        if (wasHeld) {
+        EntryLeases node = all.nodes.current();
+        boolean exists;
+        Removal<SharedLease> removal;
+        synchronized (this) {
+            exists = markClosed(resumes ? node : null);
+            removal = state.startRemoval(clusterOf(node));
+        }
+        send(node, removal, Runnable::run);
+        if (exists) {
             await(removed, CLOSE_SECONDS);
         }
     }
@@ -328,14 +360,15 @@ final class EntryHandle<V> implements HeldEntry<V> {
     static void closeAll(List<? extends EntryHandle<?>> entries, long waitSeconds) {
         entries.forEach(EntryHandle::releaseOwner); // first, so that no handle takes the removal for a loss
         CompletableFuture<?>[] removals = entries.stream()
-                .filter(EntryHandle::markClosed)
+                .filter((EntryHandle<?> entry) -> entry.markClosed(null))
                 .map((EntryHandle<?> entry) -> entry.removed)
                 .toArray(CompletableFuture[]::new);
-        entries.forEach(entry -> entry.removeIfClosed(Runnable::run));
+        entries.forEach(EntryHandle::removeIfClosed);
         await(CompletableFuture.allOf(removals), waitSeconds);
     }
 
     private synchronized void releaseOwner() {
+        SharedLease shared = state.owner();
         if (shared != null) {
             shared.release();
         }
@@ -351,62 +384,46 @@ final class EntryHandle<V> implements HeldEntry<V> {
         }
     }
 
-    /** Closes the handle without blocking, and leaves the removal to the periodic check. Returns whether the entry was held. */
-    synchronized boolean markClosed() {
-        boolean wasHeld = !lost && !closed;
-        closed = true;
+    /**
+     * Returns whether to wait for the removal.
+     *
+     * @param node the node on which to look for the result of an uncertain write, if any
+     */
+    private synchronized boolean markClosed(@Nullable EntryLeases node) {
+        Stored stored = node == null ? null : node.find(map, state.lease());
+        boolean exists = state.close(all.clock.getAsLong(), clusterOf(node), stored, owner.hasWritten(stored));
         notices.forEach(LossNotice::cancel);
-        owner.forget(this);
-        return wasHeld;
+        publish();
+        return exists;
     }
 
-    /** Starts the next attempt to remove a closed entry, unless a write is in flight or there is no node. */
-    void removeIfClosed(Executor sender) {
+    private void removeIfClosed() {
         EntryLeases node = all.nodes.current();
-        Lease last;
-        SharedLease released;
+        Removal<SharedLease> removal;
         synchronized (this) {
-            if (!closed
-                    || updating
-                    || removing
-                    || removed.isDone()
-                    || node == null
-                    || !node.clusterId().equals(cluster)) {
-                return;
-            }
-            removing = true;
-            last = lease;
-            released = shared != null && link != Link.UNKNOWN && shared.isReleased() ? shared : null;
+            removal = state.startRemoval(clusterOf(node));
         }
-        sender.execute(() -> track(released == null ? node.remove(map, last) : released.remove(node)));
+        send(node, removal, Runnable::run);
+    }
+
+    private void send(@Nullable EntryLeases node, @Nullable Removal<SharedLease> removal, Executor sender) {
+        if (node != null && removal != null) {
+            SharedLease released = removal.released();
+            sender.execute(
+                    () -> track(released == null ? node.remove(map, removal.lease()) : released.remove(node, map)));
+        }
     }
 
     private void track(CompletableFuture<?> removal) {
         var unused = removal.whenComplete((result, error) -> {
+            synchronized (this) {
+                state.removalEnded(error == null);
+                publish();
+            }
             if (error == null) {
                 removed.complete(true);
             }
-            synchronized (this) {
-                removing = false;
-            }
         });
-    }
-
-    /** Whether the entry needs neither a renewal nor a removal any more. A removal is repeated for as long as its owner is renewed. */
-    synchronized boolean isFinished() {
-        boolean finished = lost || (closed && (removed.isDone() || hasEnded()));
-        if (finished) {
-            share(null);
-        }
-        return finished;
-    }
-
-    /** Whether the entry ends without a removal. */
-    private boolean hasEnded() {
-        if (shared == null || !shared.resumes || shared.isReleased()) {
-            return hasTimedOut();
-        }
-        return isOtherCluster(clusterOf(all.nodes.current()));
     }
 
     @Override

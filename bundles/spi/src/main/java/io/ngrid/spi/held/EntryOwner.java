@@ -9,6 +9,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.api.consumer.EntryLeases.Owner;
+import io.ngrid.api.consumer.EntryLeases.Stored;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
@@ -79,22 +80,19 @@ public final class EntryOwner {
                     ? sharedLease(put.map(), requested.nanos(), policy == LossPolicy.HOLD_AGAIN)
                     : null;
             long version = node.put(put.map(), requested, put.value(), by == null ? null : by.owner);
-            EntryHandle<V> entry;
-            HeldEntry<V> result;
-            if (policy == LossPolicy.HOLD_AGAIN) {
-                RecoveringEntry<V> recovering =
-                        new RecoveringEntry<>(this, node, cluster, put.map(), requested, put.value(), encoder);
-                entry = recovering.handle();
-                result = recovering;
-            } else {
-                entry = new EntryHandle<>(this, cluster, put.map(), requested, encoder, null);
-                result = entry;
-            }
-            entry.written(version, by);
+            Stored stored = policy == LossPolicy.HOLD_AGAIN ? node.find(put.map(), requested) : null;
+            EntryState<SharedLease> state = new EntryState<>(
+                    policy,
+                    stored == null ? null : stored.codecs(),
+                    new EntryState.Put(cluster, requested, put.value()),
+                    version,
+                    by,
+                    all.clock.getAsLong());
+            EntryHandle<V> entry = new EntryHandle<>(this, put.map(), policy, state, encoder);
             if (!add(entry)) { // it ended during the write
-                result.close();
+                entry.close();
             }
-            return result;
+            return entry;
         });
     }
 
@@ -112,7 +110,7 @@ public final class EntryOwner {
     }
 
     /** Starts to renew an entry. Returns false if this owner has ended, in which case the caller must close the entry. */
-    boolean add(EntryHandle<?> entry) {
+    private boolean add(EntryHandle<?> entry) {
         used = true;
         held.add(entry);
         return all.add(entry) && !released;
@@ -129,7 +127,11 @@ public final class EntryOwner {
                 new Kind(map, leaseNanos, resumes),
                 (kind, current) -> current != null && !current.hasTimedOut(now)
                         ? current
-                        : new SharedLease(this, map, new Owner(newId(), application, leaseNanos), resumes, now));
+                        : new SharedLease(
+                                new Owner(newId(), application, leaseNanos),
+                                resumes,
+                                now,
+                                ended -> leases.remove(kind, ended)));
     }
 
     private UUID newId() {
@@ -138,13 +140,10 @@ public final class EntryOwner {
         return new UUID(prefix.get(), random.getLeastSignificantBits());
     }
 
-    /** Whether an owner in the cluster is or was one of this application's. */
-    boolean hasUsed(@Nullable UUID owner) {
+    /** Whether the owner of a stored entry is or was one of this application's. */
+    boolean hasWritten(@Nullable Stored stored) {
+        UUID owner = stored == null ? null : stored.owner();
         return owner != null && owner.getMostSignificantBits() == prefix.get();
-    }
-
-    void forget(SharedLease lease) {
-        leases.remove(new Kind(lease.map, lease.owner.leaseNanos(), lease.resumes), lease);
     }
 
     boolean hasEnded() {

@@ -45,7 +45,7 @@ public final class HeldEntries implements AutoCloseable {
 
     // Only on the timer.
     private final Set<LossNotice> failedNotices = new LinkedHashSet<>();
-    private final Set<RecoveringEntry<?>> recovering = new LinkedHashSet<>();
+    private final Set<EntryHandle<?>> recovering = new LinkedHashSet<>();
 
     // Guarded by this.
     private final Map<String, MapRenewal> maps = new HashMap<>();
@@ -88,7 +88,7 @@ public final class HeldEntries implements AutoCloseable {
         });
     }
 
-    void recover(RecoveringEntry<?> entry) {
+    void recover(EntryHandle<?> entry) {
         timer.schedule(0, () -> {
             startTicking();
             recovering.add(entry);

@@ -37,6 +37,13 @@ final class LossNotice {
         }
     }
 
+    /** Ends the repetitions for the previous loss, and returns a notice with the same callback that has not started. */
+    LossNotice forNextLoss() {
+        LossNotice next = new LossNotice(owner, map, callback);
+        cancelled = true;
+        return next;
+    }
+
     /** A callback that closes its old handle before it holds the key again must still be repeated. */
     void cancel() {
         if (running != Thread.currentThread()) {

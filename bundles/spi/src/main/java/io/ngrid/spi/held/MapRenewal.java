@@ -79,7 +79,7 @@ final class MapRenewal {
             timedOut |= !unused && !owner.isReleased() && owner.hasJustLapsed(now);
             if (unused || owner.isReleased() || owner.hasTimedOut(now)) {
                 owners.remove(owner);
-                owner.holder.forget(owner);
+                owner.drop();
             }
         }
         return timedOut;
@@ -109,11 +109,9 @@ final class MapRenewal {
         }
         for (int i = 0; i < max && unchecked.hasNext(); i++) {
             EntryHandle<?> entry = unchecked.next();
-            if (entry.isFinished()) {
+            if (entry.tick(node)) {
                 unchecked.remove();
                 unconfirmed.remove(entry);
-            } else if (entry.validLease(node) == null) {
-                entry.removeIfClosed(removal -> all.writes.schedule(0, removal));
             }
         }
     }
@@ -133,7 +131,7 @@ final class MapRenewal {
             }
         }
         for (EntryHandle<?> entry : unconfirmed) {
-            Lease lease = entry.needsListing() ? entry.validLease(node) : null;
+            Lease lease = entry.leaseToList(node);
             if (lease == null) {
                 continue;
             }

@@ -1,25 +1,25 @@
 package io.ngrid.spi.held;
 
 import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Owner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The local side of one replicated owner [Q55]. Once it has timed out, it is never renewed again, so that the entries of its lost handles expire.
- * The exception is the owner of entries that are {@linkplain #resumes held again}. Thread-safe.
+ * The exception is the owner of entries that are {@linkplain #resumes held again}. It has no clock, so that the simulator can use it. Thread-safe.
  */
-final class SharedLease {
-    final EntryOwner holder;
-    final String map;
-    final Owner owner;
+public final class SharedLease implements EntryState.Owner {
+    final EntryLeases.Owner owner;
 
     /** Whether all its handles continue after a timeout, so that one renewal holds all their entries again. */
-    final boolean resumes;
+    private final boolean resumes;
 
     /** The number of unfinished handles that refer to it. */
     final AtomicInteger handles = new AtomicInteger();
+
+    private final Consumer<SharedLease> onDrop;
 
     // Guarded by this.
     private long renewedAt;
@@ -29,25 +29,31 @@ final class SharedLease {
     private boolean released;
     private @Nullable CompletableFuture<?> removal;
 
-    SharedLease(EntryOwner holder, String map, Owner owner, boolean resumes, long now) {
-        this.holder = holder;
-        this.map = map;
+    /** @param onDrop runs when it is no longer renewed */
+    public SharedLease(EntryLeases.Owner owner, boolean resumes, long now, Consumer<SharedLease> onDrop) {
+        this.onDrop = onDrop;
         this.owner = owner;
         this.resumes = resumes;
         this.renewedAt = now;
+    }
+
+    void drop() {
+        onDrop.accept(this);
     }
 
     synchronized long age(long now) {
         return now - renewedAt;
     }
 
-    synchronized boolean hasTimedOut(long now) {
+    /** Whether it must never be renewed again. */
+    public synchronized boolean hasTimedOut(long now) {
         timedOut |= !resumes && age(now) >= owner.leaseNanos();
         return timedOut;
     }
 
     /** Whether a handle is still valid although its own lease has ended. If not, this lease ends too, because it may include that entry. */
-    synchronized boolean covers(long now) {
+    @Override
+    public synchronized boolean covers(long now) {
         timedOut |= !resumes && !acknowledged;
         return !hasTimedOut(now) && acknowledged && age(now) < owner.leaseNanos();
     }
@@ -60,7 +66,7 @@ final class SharedLease {
     }
 
     /** Records an acknowledgement, and returns whether it came in time. */
-    synchronized boolean renewed(long now) {
+    public synchronized boolean renewed(long now) {
         if (hasTimedOut(now)) {
             return false;
         }
@@ -69,16 +75,18 @@ final class SharedLease {
         return true;
     }
 
-    synchronized void release() {
+    /** Records that its application has ended. */
+    public synchronized void release() {
         released = true;
     }
 
-    synchronized boolean isReleased() {
+    @Override
+    public synchronized boolean isReleased() {
         return released;
     }
 
     /** Removes all entries with one write, which the handles share. */
-    CompletableFuture<?> remove(EntryLeases node) {
+    CompletableFuture<?> remove(EntryLeases node, String map) {
         CompletableFuture<?> last;
         synchronized (this) {
             last = removal;
