@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -171,6 +172,18 @@ record ArchitectureRules(String base) {
                 .that()
                 .resideInAnyPackage(within("node.state"), within("node.command"), within("node.collect"))
                 .should(bePure(STATE_CLASSES));
+    }
+
+    /** The state machine of a held entry is as pure as a core. Its package also has the threads that run it. */
+    ArchRule heldEntryPurity() {
+        return classes()
+                .that()
+                .haveNameMatching(Pattern.quote(base + ".spi.held.EntryState") + "(\\$.*)?")
+                .should(bePure(Set.of()))
+                .andShould()
+                .onlyDependOnClassesThat(resideInAnyPackage("java..", "org.jspecify..", within("api"))
+                        .or(DescribedPredicate.describe(
+                                "belong to it", type -> type.getName().contains(".spi.held.EntryState"))));
     }
 
     /**

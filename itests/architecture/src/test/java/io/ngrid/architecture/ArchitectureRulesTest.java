@@ -122,6 +122,7 @@ class ArchitectureRulesTest {
     @Test
     void stateMachinesArePure() {
         RULES.stateMachinePurity().check(BUNDLES);
+        RULES.heldEntryPurity().check(BUNDLES);
     }
 
     @Test

@@ -37,13 +37,14 @@ final class CoordinationWorkload {
         this.random = new SplittableRandom(plan.seed() * 31 + 12);
         this.calls = new CoordinationCalls(cluster, plan);
         this.counters = new CounterWorkload(cluster.monitor(), calls, random.split());
-        this.heldEntries = new HeldEntryWorkload(calls, random.split());
+        this.heldEntries = new HeldEntryWorkload(cluster, plan, calls, random.split());
         this.schedule = new ScheduleWorkload(cluster, calls, random.split());
     }
 
     void start() {
         cluster.time().at(cluster.time().now() + random.nextInt(160) * MILLI, () -> {
             if (!stopped) {
+                heldEntries.tick();
                 act(anyNode());
                 start();
             }
@@ -55,7 +56,7 @@ final class CoordinationWorkload {
     }
 
     int pending() {
-        return calls.pending();
+        return calls.pending() + heldEntries.pending();
     }
 
     private SimulatedNode anyNode() {
@@ -92,6 +93,7 @@ final class CoordinationWorkload {
         if (monitor.states.latest().level() < FeatureLevel.COORDINATION) {
             return;
         }
+        heldEntries.checkWithoutFaults(LIMIT_NANOS);
         monitor.require(
                 cluster.time().tryRunUntil(monitor.heldEntries::isEmpty, LIMIT_NANOS),
                 "[Q52]",

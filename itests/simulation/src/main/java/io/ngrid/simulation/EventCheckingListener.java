@@ -20,6 +20,7 @@ final class EventCheckingListener implements MapWatch.Sink {
     private final CoordinationCalls calls;
     private final SimulatedNode node;
     private final Map<String, String> mirror = new HashMap<>();
+    private final Map<String, Long> mirroredAt = new HashMap<>();
     private MapWatch.@Nullable Subscription subscription;
     private int starts;
     private boolean resumed;
@@ -85,9 +86,11 @@ final class EventCheckingListener implements MapWatch.Sink {
         String mirrored = Objects.requireNonNullElse(
                 change.value() == null ? mirror.remove(event.key()) : mirror.put(event.key(), event.value()),
                 Text.ABSENT);
+        boolean later = change.index() > mirroredAt.getOrDefault(event.key(), 0L);
+        mirroredAt.put(event.key(), change.index());
         List<HeldEntryMonitor.Event> committed = monitor.heldEntries.eventsAt(change.index());
         monitor.require(
-                committed.stream().anyMatch(cause -> isConsistent(event, cause, mirrored)),
+                committed.stream().anyMatch(cause -> isConsistent(event, cause, mirrored, later)),
                 RULE,
                 () -> "a listener on " + node + " that has '" + mirrored + "' receives " + event + " for " + committed);
         switch (event.kind()) {
@@ -102,9 +105,11 @@ final class EventCheckingListener implements MapWatch.Sink {
         }
     }
 
-    /** Values are unique, so a put of the mirrored value is a repetition or a renewal. */
-    private static boolean isConsistent(HeldEntryMonitor.Event event, HeldEntryMonitor.Event cause, String mirrored) {
-        boolean putsNewValue = !event.value().isEmpty() && !event.value().equals(mirrored);
+    /** A put of the mirrored value is a repetition or a renewal, unless a later log entry has put it again, as a recovery does. */
+    private static boolean isConsistent(
+            HeldEntryMonitor.Event event, HeldEntryMonitor.Event cause, String mirrored, boolean later) {
+        boolean putsNewValue =
+                !event.value().isEmpty() && (later || !event.value().equals(mirrored));
         boolean knowsPrevious = event.previous().equals(mirrored);
         return event.key().equals(cause.key())
                 && event.value().equals(cause.value())

@@ -186,6 +186,9 @@ final class HeldEntryMonitor {
                 && owned(key, put.version(), CoordinationCase.STALE_UPDATE) == null) {
             return new Result.Count(0);
         }
+        if (put.condition() == MapAction.Condition.ABSENT && values.containsKey(key)) {
+            return new Result.Count(0);
+        }
         change(
                 key,
                 values.containsKey(key) ? MapEvent.Kind.UPDATED : MapEvent.Kind.ADDED,

@@ -11,28 +11,75 @@ import io.ngrid.node.command.OwnerAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
-/** Owners compete for a few keys, and keep using their versions after they have lost them [Q52]. {@link HeldEntryMonitor} checks the effects. */
+/**
+ * Owners compete for a few keys, and keep using their versions after they have lost them [Q52]. In some runs, a {@link HoldingApplication} on each
+ * node competes with them. {@link HeldEntryMonitor} checks the effects.
+ */
 final class HeldEntryWorkload {
     private static final String MAP = HeldEntryMonitor.MAP;
     private static final int KEYS = 4;
     private static final int OWNERS = 3;
     private static final int RECENT_LEASES = 4;
+    private static final long TICK_NANOS = SimulatedCluster.SECOND / 10;
 
+    private final SimulatedCluster cluster;
+    private final Map<SimulatedNode, HoldingApplication> applications = new LinkedHashMap<>();
+    private final boolean hasHandles;
     private final CoordinationCalls calls;
     private final SplittableRandom random;
     private final List<Lease> leases = new ArrayList<>();
     private long values;
 
-    HeldEntryWorkload(CoordinationCalls calls, SplittableRandom random) {
+    HeldEntryWorkload(SimulatedCluster cluster, Plan plan, CoordinationCalls calls, SplittableRandom random) {
+        this.cluster = cluster;
+        this.hasHandles = plan.hasHandles();
         this.calls = calls;
         this.random = random;
     }
 
+    int pending() {
+        return applications.values().stream()
+                .mapToInt(HoldingApplication::pending)
+                .sum();
+    }
+
+    void tick() {
+        applications.values().forEach(HoldingApplication::tick);
+    }
+
+    /** The applications have been idle since the faults ended, so their entries have lapsed or expired. */
+    void checkWithoutFaults(long limitNanos) {
+        applications.keySet().removeIf(node -> !node.isMember());
+        List<HoldingApplication> all = List.copyOf(applications.values());
+        tick();
+        await(() -> all.stream().allMatch(each -> each.hasRecovered(all)), limitNanos, "are not held again");
+        all.forEach(HoldingApplication::closeAll);
+        await(() -> all.stream().noneMatch(HoldingApplication::hasHandles), limitNanos, "are not removed");
+    }
+
+    private void await(BooleanSupplier condition, long limitNanos, String violation) {
+        long end = cluster.time().now() + limitNanos;
+        while (!condition.getAsBoolean() && cluster.time().now() < end) {
+            cluster.time().runFor(TICK_NANOS);
+            tick();
+        }
+        cluster.monitor()
+                .require(condition.getAsBoolean(), "[Q55]", () -> "entries " + violation + ": " + applications);
+    }
+
     void act(SimulatedNode node) {
+        if (hasHandles) {
+            applications
+                    .computeIfAbsent(node, absent -> new HoldingApplication(cluster, node, random.split()))
+                    .act();
+        }
         int kind = random.nextInt(50);
         if (leases.isEmpty() || kind < 10) {
             hold(node, anyVersion(), MapAction.Condition.ALWAYS);

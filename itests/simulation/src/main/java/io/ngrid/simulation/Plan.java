@@ -80,6 +80,7 @@ record Plan(
 
     static final long LAST_SEED_WITHOUT_COORDINATION = 800_000;
     static final long LAST_SEED_WITHOUT_BANDWIDTH = 900_000;
+    static final long LAST_SEED_WITHOUT_HANDLES = 3_000_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -186,6 +187,11 @@ record Plan(
     /** Whether clients also use counters, held entries, complete events and a schedule. */
     boolean hasCoordination() {
         return seed > LAST_SEED_WITHOUT_COORDINATION && hasKeysAndLocks();
+    }
+
+    /** Whether applications run the state machine of held entries. */
+    boolean hasHandles() {
+        return seed > LAST_SEED_WITHOUT_HANDLES && hasCoordination();
     }
 
     /** Whether the ports are slow while faults are injected, so that messages arrive in parts. */

@@ -73,10 +73,26 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void seedsWithCoordinationPassAndReachEveryCase() {
-        Set<CoordinationCase> missing = EnumSet.allOf(CoordinationCase.class);
-        for (int i = 13; i <= 40 && !missing.isEmpty(); i++) {
-            long seed = Plan.LAST_SEED_WITHOUT_COORDINATION + i;
-            if (Plan.of(seed, Options.any()).hasCoordination()) {
+        assertReached(
+                EnumSet.complementOf(handleCases()),
+                Plan.LAST_SEED_WITHOUT_COORDINATION + 13,
+                Plan.LAST_SEED_WITHOUT_COORDINATION + 40);
+    }
+
+    /** Begins with a seed that reaches the rarest case. */
+    @Test
+    @Tag("slow")
+    void seedsWithHandlesPassAndReachEveryCase() {
+        assertReached(handleCases(), Plan.LAST_SEED_WITHOUT_HANDLES + 19, Plan.LAST_SEED_WITHOUT_HANDLES + 40);
+    }
+
+    private static EnumSet<CoordinationCase> handleCases() {
+        return EnumSet.range(CoordinationCase.HANDLE_GAVE_UP, CoordinationCase.HANDLE_CLOSED_DURING_PUT);
+    }
+
+    private static void assertReached(Set<CoordinationCase> missing, long firstSeed, long lastSeed) {
+        for (long seed = firstSeed; seed <= lastSeed && !missing.isEmpty(); seed++) {
+            if (!LoadPlan.isLoadSeed(seed) && Plan.of(seed, Options.any()).hasCoordination()) {
                 Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
                 assertThat(outcome.rule())
                         .as("seed %d: %s", seed, outcome.message())

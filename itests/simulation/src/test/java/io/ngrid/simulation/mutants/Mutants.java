@@ -86,6 +86,8 @@ public final class Mutants {
             Map.entry("171", 800_013L),
             Map.entry("172", 800_001L),
             Map.entry("173", 800_013L),
+            Map.entry("216", 3_000_018L),
+            Map.entry("217", 3_000_018L),
             Map.entry("80", 1_001L),
             Map.entry("81", 1_006L),
             Map.entry("82", 1_017L),
@@ -109,7 +111,9 @@ public final class Mutants {
             Map.entry("170", "[Q51]"),
             Map.entry("171", "[Q52]"),
             Map.entry("172", "[L3]"),
-            Map.entry("173", "[Q53]"));
+            Map.entry("173", "[Q53]"),
+            Map.entry("216", "[Q52] a handle is held a whole lease"),
+            Map.entry("217", "[Q52] a handle has replaced"));
 
     public static final List<Mutant> ALL = List.of(
             Mutant.of("1", "no fsync after a vote", STORAGE + "file/SlotFile.java", """
@@ -688,6 +692,18 @@ public final class Mutants {
                     "node/server/src/main/java/io/ngrid/node/schedule/ScheduleState.java",
                     " || position.offered().containing(due) != null",
                     ""),
+            Mutant.of(
+                    "216",
+                    "an entry stays held without renewals as long as it has an owner",
+                    SPI + "held/EntryState.java",
+                    "(owner == null || !owner.covers(now))",
+                    "owner == null"),
+            Mutant.of(
+                    "217",
+                    "a recovery replaces the value of another writer",
+                    SPI + "held/EntryState.java",
+                    "stored.version() == EntryLeases.ABSENT || isFromUncertainWrite(stored, ours)",
+                    "true"),
             Mutant.of(
                     "100",
                     "the reason of a removed dead letter stays on disk",
