@@ -67,33 +67,40 @@ public final class EntryOwner {
                     + "; get the map again");
         }
         Function<V, byte[]> encoder = next -> ((AtomicPart.Put) map.putting(key, next)).value();
-        if (created.get()
-                != map) { // a part that is made without a cluster neither creates its map nor has its final bytes
-            var unused = map.sizeAsLong();
-            created = new WeakReference<>(map);
-        }
+        create(map);
         AtomicPart.Put put = (AtomicPart.Put) map.putting(key, value);
-        Lease requested = new Lease(put.key(), EntryLeases.ANY_VERSION, lease.toNanos());
         return all.nodes.call(node -> {
-            String cluster = node.awaitClusterId();
-            SharedLease by = node.supportsOwners()
-                    ? sharedLease(put.map(), requested.nanos(), policy == LossPolicy.HOLD_AGAIN)
-                    : null;
-            long version = node.put(put.map(), requested, put.value(), by == null ? null : by.owner);
-            Stored stored = policy == LossPolicy.HOLD_AGAIN ? node.find(put.map(), requested) : null;
-            EntryState<SharedLease> state = new EntryState<>(
-                    policy,
-                    stored == null ? null : stored.codecs(),
-                    new EntryState.Put(cluster, requested, put.value()),
-                    version,
-                    by,
-                    all.clock.getAsLong());
-            EntryHandle<V> entry = new EntryHandle<>(this, put.map(), policy, state, encoder);
-            if (!add(entry)) { // it ended during the write
+            EntryHandle<V> entry =
+                    new EntryHandle<>(this, put.map(), policy, putFirst(node, put, lease, policy), encoder);
+            if (!add(entry)) { // this owner ended during the write
                 entry.close();
             }
             return entry;
         });
+    }
+
+    /** A part that is made without a cluster neither creates its map nor has its final bytes. A read creates the map. */
+    private void create(DistributedMap<?, ?> map) {
+        if (created.get() != map) {
+            var unused = map.sizeAsLong();
+            created = new WeakReference<>(map);
+        }
+    }
+
+    private EntryState<SharedLease> putFirst(EntryLeases node, AtomicPart.Put put, Duration lease, LossPolicy policy) {
+        Lease requested = new Lease(put.key(), EntryLeases.ANY_VERSION, lease.toNanos());
+        boolean resumes = policy == LossPolicy.HOLD_AGAIN;
+        String cluster = node.awaitClusterId();
+        SharedLease by = node.supportsOwners() ? sharedLease(put.map(), requested.nanos(), resumes) : null;
+        long version = node.put(put.map(), requested, put.value(), by == null ? null : by.owner);
+        Stored stored = resumes ? node.find(put.map(), requested) : null;
+        return new EntryState<>(
+                policy,
+                stored == null ? null : stored.codecs(),
+                new EntryState.Put(cluster, requested, put.value()),
+                version,
+                by,
+                all.clock.getAsLong());
     }
 
     /** The same for a dynamic proxy, with the arguments of its call. */

@@ -84,7 +84,7 @@ public final class Mutants {
             Map.entry("162", 700_008L),
             Map.entry("170", 800_013L),
             Map.entry("171", 800_013L),
-            Map.entry("172", 800_001L),
+            Map.entry("172", 800_005L),
             Map.entry("173", 800_013L),
             Map.entry("216", 3_000_018L),
             Map.entry("217", 3_000_018L),
