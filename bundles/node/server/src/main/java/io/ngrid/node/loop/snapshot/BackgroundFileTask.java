@@ -60,11 +60,13 @@ public final class BackgroundFileTask {
         }
         pending = result;
         lane.execute(() -> {
+            T value;
             try {
-                result.complete(task.apply(this::checkOpen));
+                value = task.apply(this::checkOpen);
             } finally {
-                loop.execute(this::stopLane);
+                loop.execute(this::stopLane); // first, so that the caller's next task is not rejected
             }
+            result.complete(value);
         });
     }
 
