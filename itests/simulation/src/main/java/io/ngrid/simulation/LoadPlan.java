@@ -143,6 +143,11 @@ record LoadPlan(
         return 2 * ELECTION_TIMEOUT + (callers() + 2) * transferNanos(Math.max(elementBytes, 64 << 10));
     }
 
+    /** The time of a follower's write on an idle cluster: two round trips and two fsyncs. */
+    long idleCommitNanos() {
+        return 4 * delayNanos + 2 * fsyncNanos;
+    }
+
     /** The shortest timeout that the manual allows. */
     long operationTimeoutNanos() {
         return 2 * (renewalDelayNanos() + transferNanos(Math.max(elementBytes, 64 << 10)));

@@ -74,7 +74,8 @@ final class LoadSimulation {
     private void run() {
         cluster.trace().note(plan.toString());
         form();
-        List<LoadLock> shortLeases = lockOnEachNode(plan.renewalDelayNanos() + plan.transferNanos(plan.elementBytes()));
+        List<LoadLock> shortLeases = lockOnEachNode(
+                plan.renewalDelayNanos() + plan.transferNanos(plan.elementBytes()) + plan.idleCommitNanos());
         List<LoadLock> longLeases = lockOnEachNode(recoveryNanos());
         limitMachines();
         long epoch = epoch();
@@ -200,7 +201,11 @@ final class LoadSimulation {
         long unknown = sum(caller -> caller.unknown);
         SimulatedNode highest = healthy.get(healthy.size() - 1);
         boolean led = highest.isLeader();
+        long committedBefore = commitIndex();
+        long lagBefore = largestLag();
         long completed = measure(phase);
+        // The saturation itself can leave a voter behind, whose catch-up then takes up to a third of the capacity [R7].
+        boolean caughtUp = lagBefore - largestLag() > (commitIndex() - committedBefore) / 8;
         unknown = sum(caller -> caller.unknown) - unknown;
         // On a saturated port or disk, the highest healthy ID can take long to catch up for its handback after the
         // fault [E6].
@@ -212,7 +217,7 @@ final class LoadSimulation {
                 epoch() == epoch + handbacks || transferred,
                 "[E8]",
                 "the load has caused " + (epoch() - epoch) + " epochs " + phase);
-        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control;
+        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control * (caughtUp ? 2.0 / 3 : 1);
         require(
                 completed >= expected,
                 "[R8]",
@@ -222,6 +227,22 @@ final class LoadSimulation {
             require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
         }
         return completed;
+    }
+
+    private long commitIndex() {
+        return healthy.stream()
+                .mapToLong(node -> status(node).log().commitIndex())
+                .max()
+                .orElseThrow();
+    }
+
+    /** In entries. */
+    private long largestLag() {
+        return commitIndex()
+                - healthy.stream()
+                        .mapToLong(node -> status(node).log().flushedIndex())
+                        .min()
+                        .orElseThrow();
     }
 
     private long measure(String phase) {

@@ -28,7 +28,7 @@ public final class SavedContent {
                 return true;
             }
             try (SavedGrid grid = SavedGrid.open(storage, directory, true, file -> {})) {
-                return !grid.damage().isEmpty() || hasContent(grid.state());
+                return !grid.damage().isEmpty() || hasContent(grid.queues().state());
             }
         } catch (IOException
                 | UncheckedIOException

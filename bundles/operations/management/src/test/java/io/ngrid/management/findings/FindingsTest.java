@@ -368,7 +368,10 @@ class FindingsTest {
 
     @Test
     void queueThatFillsSeveralDisksHasOneFinding() {
-        conditions.put("node-2", List.of(NodeCondition.of(FindingType.QUEUE_DISK, "queue", "b", "A.").withAdvice("B.")));
+        conditions.put(
+                "node-2",
+                List.of(NodeCondition.of(FindingType.QUEUE_DISK, "queue", "b", "A.")
+                        .withAdvice("B.")));
         assertThat(findings()).extracting(Finding::summary).containsExactly("On node-2: A.");
 
         resources = largest(0.7);

@@ -30,12 +30,18 @@ final class CallWindow {
     private static final int RESERVED_RESPONSE_TIMES = 2;
 
     /**
-     * The further response times that it must have left, up to {@link #MAX_JITTER_NANOS}. At 0,
+     * The further response times that it must have left, up to the bound below. At 0,
      * {@code LoadTest.callersThatCannotBlockGetDefiniteResults} fails.
      */
     private static final int JITTER_RESPONSE_TIMES = 3;
 
-    private static final long MAX_JITTER_NANOS = 1_000_000_000;
+    /**
+     * The bound is the call's timeout divided by this, but at least {@link #MIN_JITTER_BOUND_NANOS}. Competing senders of large elements delay
+     * a call by more than a second. With only that second, the load run of seed 7500004 has an unknown outcome.
+     */
+    private static final int JITTER_TIMEOUT_DIVISOR = 5;
+
+    private static final long MIN_JITTER_BOUND_NANOS = 1_000_000_000;
 
     /**
      * A call is early while it has its timeout divided by this left. It needs less reserve. If every call is early,
@@ -139,7 +145,9 @@ final class CallWindow {
     boolean isTooLate(PendingCall<?> call, long now) {
         long expected = responseNanos();
         long left = call.deadline - now;
-        long jitter = Math.min(JITTER_RESPONSE_TIMES * expected, MAX_JITTER_NANOS);
+        long jitter = Math.min(
+                JITTER_RESPONSE_TIMES * expected,
+                Math.max(MIN_JITTER_BOUND_NANOS, call.timeoutNanos / JITTER_TIMEOUT_DIVISOR));
         boolean hasReserve = left >= RESERVED_RESPONSE_TIMES * expected + jitter;
         boolean isEarlyEnough =
                 left >= call.timeoutNanos / EARLY_TIMEOUT_DIVISOR && left >= expected + expected / EARLY_MARGIN_DIVISOR;
