@@ -59,9 +59,9 @@ public interface WorkerDelivery {
     void handlingStarted(long nowNanos);
 
     /**
-     * Estimates, without asking the cluster, whether the queue has another element that is ready.
+     * Estimates, without asking the cluster, whether the queue has another element that is ready, or that the acknowledgement of this one frees.
      *
-     * @return {@code true} if a receive would probably return an element at once
+     * @return {@code true} if a receive right after the acknowledgement would probably return an element
      */
     boolean hasBacklog();
 

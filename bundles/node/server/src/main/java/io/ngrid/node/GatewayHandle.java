@@ -17,6 +17,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.ExpectedElements;
@@ -266,14 +267,24 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public CompletableFuture<List<Settlement.Result>> settle(
             String queue, List<Settlement> settlements, boolean mayWait) {
+        GridState state = applied();
+        boolean ignoresAcks = ExpectedElements.ignoresAcks(state, queue);
+        // An acknowledgement may wait if no other call depends on it, or if the receive that does is about to follow.
         boolean withNext = mayWait
-                && ExpectedElements.ignoresAcks(applied(), queue)
                 && settlements.stream()
                         .allMatch(each -> each.kind() == Settlement.Kind.ACK
-                                && each.delivery().orderingKey().isEmpty());
+                                && ((ignoresAcks
+                                                && each.delivery().orderingKey().isEmpty())
+                                        || ExpectedElements.followsAck(
+                                                state,
+                                                ref(queue, each.delivery().id()))));
         // Settling never creates a queue, so the handle needs only its name.
         return ClusterQueue.settle(
                 open(QueueSettings.of(queue, Codecs.bytes().name()), Codecs.bytes()), settlements, withNext);
+    }
+
+    private static DeliveryRef ref(String queue, DeliveryId id) {
+        return new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt());
     }
 
     @Override

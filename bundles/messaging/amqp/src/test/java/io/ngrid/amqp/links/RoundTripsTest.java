@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.view.NodeStatus;
@@ -22,10 +24,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What everyday patterns write, and that their shortcuts lose nothing. It counts fsyncs, and measures no time. */
@@ -110,6 +115,54 @@ class RoundTripsTest extends LinksFixture {
             return elements(queue, ElementState.IN_FLIGHT).size() > 5
                     && status().disk().fsyncs() - before == 1;
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "strict,worker", "strict,prefetching", "strict,listener", "strict,transacted",
+        "key,worker", "key,prefetching", "key,listener", "key,transacted"
+    })
+    void anOrderedElementTakesAboutOneFsync(String order, String kind) throws Exception {
+        name += order + kind;
+        DistributedQueue<String> queue =
+                queue(settings -> settings.with(DeliverySettings.UNSET.withStrict(order.equals("strict"))));
+        OfferOptions options = order.equals("key") ? OfferOptions.NONE.withOrderingKey("customer") : OfferOptions.NONE;
+        BlockingQueue<String> handled = new LinkedBlockingQueue<>();
+        List<String> elements = numbers(0, 2 * COUNT);
+
+        try (AutoCloseable consumer = consume(kind, queue, handled)) {
+            // An acknowledgement waits for its receive for only 1 ms, which a busy machine exceeds in some rounds.
+            await().until(() -> {
+                long before = status().disk().fsyncs();
+                queue.offerAll(elements, element -> options);
+                for (String element : elements) {
+                    assertThat(handled.poll(HANG, TimeUnit.MILLISECONDS)).isEqualTo(element);
+                }
+                return status().disk().fsyncs() - before <= 1.2 * elements.size();
+            });
+        }
+    }
+
+    private AutoCloseable consume(String kind, DistributedQueue<String> queue, BlockingQueue<String> handled)
+            throws JMSException {
+        if (kind.equals("worker") || kind.equals("prefetching")) {
+            ConsumerSettings settings = ConsumerSettings.DEFAULT;
+            return queue.consume(kind.equals("worker") ? settings : settings.withAutoPrefetch(), handled::add);
+        }
+        boolean transacted = kind.equals("transacted");
+        Session session = cluster.ngrid(cluster.uri(1))
+                .createSession(transacted ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
+        consumer(session).setMessageListener(message -> {
+            try {
+                handled.add(message.getBody(String.class));
+                if (transacted) {
+                    session.commit();
+                }
+            } catch (JMSException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        return session;
     }
 
     @Test

@@ -29,6 +29,9 @@ final class ClassListResolver {
     private final boolean declared;
     private volatile @Nullable Object checkedVersion;
 
+    /** Comparing the settings costs far more than the part of an atomic step that needs the result. */
+    private volatile @Nullable Object recordedVersion;
+
     /** Takes the codec of a queue, or the key and value codecs of a map; none for a handle that does not decode. */
     ClassListResolver(GridClient client, Action create, Codec<?>... codecs) {
         this.client = client;
@@ -54,8 +57,14 @@ final class ClassListResolver {
 
     /** Whether the local state already contains everything that this handle would propose. */
     boolean isRecordedLocally() {
+        Object version = lookup.version(); // first, so that a concurrent change cannot be taken for checked
+        if (version != null && version == recordedVersion) {
+            return true;
+        }
         try {
-            return client.hasCreated(declared ? create : resolve(lookup.local()));
+            boolean recorded = client.hasCreated(declared ? create : resolve(lookup.local()));
+            recordedVersion = recorded ? version : null;
+            return recorded;
         } catch (ConfigurationException e) {
             return false; // the local state may be stale, so proposal() decides
         }

@@ -14,6 +14,7 @@ import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.rpc.WriteBatcher;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
@@ -177,6 +178,12 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     /** Completes the calls that finished in this turn. */
     void completeCalls() {
         completions.endTurn();
+    }
+
+    @Override
+    public @Nullable GridState replica() {
+        ReplicatedGroup group = node.group();
+        return group == null ? null : group.state();
     }
 
     @Override

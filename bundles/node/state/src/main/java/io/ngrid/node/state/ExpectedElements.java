@@ -2,16 +2,26 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.Names;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Predicts from a replica when a queue has ready elements [S5]. A wrong prediction costs a request or an entry, but changes no result. */
 public final class ExpectedElements {
     /** The number of offers in one entry that are examined. The consumers of the others are woken after the commit. */
     public static final int MAX_OFFERS = 16;
+
+    /**
+     * One in this many receives of an ordered backlog is left to the leader's rotation, so that the consumers of all nodes take turns. It is
+     * prime, so that receipts which advance in small equal steps cannot skip all of its multiples.
+     */
+    public static final int RECEIPTS_PER_TURN = 17;
 
     private ExpectedElements() {}
 
@@ -30,6 +40,51 @@ public final class ExpectedElements {
     public static boolean ignoresAcks(GridState state, String name) {
         QueueState queue = state.queue(name);
         return queue != null && !queue.isStrict() && queue.hasRoom(1, 0);
+    }
+
+    /**
+     * Whether a receive should follow an acknowledgement immediately, because only that acknowledgement will probably make an element ready.
+     * The replica may not show the delivery yet.
+     */
+    public static boolean followsAck(GridState state, DeliveryRef id) {
+        QueueState queue = state.queue(id.queue());
+        if (queue == null || id.receipt() % RECEIPTS_PER_TURN == 0 || !hasOrderedBacklog(queue, id.receipt())) {
+            return false;
+        }
+        DeliveryRecord lease = queue.record(id.sequence());
+        return queue.isStrict() || lease == null || lease.receipt() != id.receipt() || lease.orderingKey() != 0;
+    }
+
+    /** Returns the queue for which {@link #followsAck} holds with an acknowledgement in a write, if any. */
+    public static @Nullable String freedBy(GridState state, Action action) {
+        List<? extends Action> parts = FanOut.parts(action);
+        for (Action part : parts.subList(0, Math.min(parts.size(), MAX_OFFERS))) {
+            if (part instanceof DeliveryAction.Ack ack && followsAck(state, ack.delivery())) {
+                return ack.delivery().queue();
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Whether all elements of a queue probably wait for a delivery to end.
+     *
+     * @param receipt that of a delivery that the caller knows of, or 0
+     */
+    public static boolean needsAck(GridState state, String name, long receipt) {
+        QueueState queue = state.queue(name);
+        return queue != null && hasOrderedBacklog(queue, receipt);
+    }
+
+    private static boolean hasOrderedBacklog(QueueState queue, long receipt) {
+        // Until the replica has applied a receive, it counts the received element as ready.
+        long received = queue.totals().receipts() < receipt ? 1 : 0;
+        if (queue.isPaused()) {
+            return false;
+        }
+        return queue.isStrict()
+                ? queue.size() > received && (received > 0 || queue.isBlocked())
+                : queue.size() <= received && queue.held().blocked() > 0;
     }
 
     /** Reports the queues and subscriptions in which an action will probably make elements ready, with their numbers. */

@@ -21,6 +21,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +39,21 @@ final class Acquisition {
     /** After this time, the successor of a local holder joins the cluster's queue, although its attempt will fail. */
     private static final long SHORT_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /**
+     * A first attempt that another thread has sent behind the release of the previous holder.
+     *
+     * @param before the lock in the replica at that time
+     */
+    private record Sent(LockAction request, @Nullable LockState before, long at, CompletableFuture<WriteResult> call) {}
+
     private final LockRuntime runtime;
     private final LockAction.Acquire action;
     private final BooleanSupplier cancelled;
     private final boolean interruptible;
     private @Nullable CompletableFuture<WriteResult> call;
+
+    private final Thread caller = Thread.currentThread();
+    private final CompletableFuture<Sent> sentBehindRelease = new CompletableFuture<>();
 
     /** Whether the cluster may have granted the lock without the caller receiving it. */
     private boolean uncertain;
@@ -80,8 +91,10 @@ final class Acquisition {
             return run(0);
         }
         long deadline = Waits.deadline(waitNanos);
-        LockTurns.Turn own = runtime.turns.join(action.lock());
+        LockTurns.Turn own = runtime.turns.join(action.lock(), this::sendBehindRelease);
         RenewedLock granted = null;
+        boolean claimed = false;
+        Sent first = null;
         try {
             turn = own;
             own.await(deadline, cancelled);
@@ -89,20 +102,59 @@ final class Acquisition {
                 runtime.waiters.awaitEnd(
                         action.lock(),
                         own.previousToken,
-                        Waits.deadline(Math.min(SHORT_HOLD_NANOS, deadline - System.nanoTime())));
+                        Waits.deadline(Math.min(SHORT_HOLD_NANOS, deadline - System.nanoTime())),
+                        sentBehindRelease::isDone);
             }
-            granted = run(deadline - System.nanoTime());
+            claimed = own.claim();
+            first = claimed ? null : awaitSending();
+            granted = run(deadline, first);
             return granted;
         } finally {
+            if (!claimed && first == null && !own.claim()) { // this thread leaves while the attempt is being sent
+                var unused = sentBehindRelease.thenAccept(sent -> runtime.releases.abandon(action, sent.call, false));
+            }
             own.leave(granted == null ? 0 : granted.token());
+        }
+    }
+
+    /** Runs on the thread that has just sent the release. */
+    private void sendBehindRelease() {
+        try {
+            LockAction request =
+                    runtime.client.level() >= FeatureLevel.LOCK_QUEUES ? new LockAction.Await(action, true) : action;
+            LockState before = runtime.waiters.current(action.lock());
+            long at = runtime.leaseClock.getAsLong();
+            sentBehindRelease.complete(
+                    new Sent(request, before, at, runtime.client.write(request, runtime.timeoutNanos)));
+        } finally {
+            sentBehindRelease.cancel(false); // after a failure, the caller makes the attempt itself
+            LockSupport.unpark(caller);
+        }
+    }
+
+    /** The sender can be blocked while the node has too many pending calls, as this thread's own attempt would be. */
+    private @Nullable Sent awaitSending() throws InterruptedException {
+        if (interruptible) {
+            var unused = Waits.done(sentBehindRelease, Waits.FOREVER);
+        }
+        try {
+            return sentBehindRelease.join();
+        } catch (CancellationException e) {
+            uncertain = true;
+            return null;
         }
     }
 
     /** Returns null if the lock has another holder at the end of the wait. */
     @Nullable
     RenewedLock run(long waitNanos) throws InterruptedException {
+        return run(Waits.deadline(waitNanos), null);
+    }
+
+    private @Nullable RenewedLock run(long deadline, @Nullable Sent first) throws InterruptedException {
+        call = first == null ? null : first.call;
         try {
-            return repeat(Waits.deadline(waitNanos));
+            return repeat(deadline, first);
         } catch (InterruptedException | RuntimeException | Error e) {
             if (call != null) {
                 runtime.releases.abandon(action, call, uncertain);
@@ -111,16 +163,16 @@ final class Acquisition {
         }
     }
 
-    private @Nullable RenewedLock repeat(long deadline) throws InterruptedException {
+    private @Nullable RenewedLock repeat(long deadline, @Nullable Sent first) throws InterruptedException {
         Backoff backoff = new Backoff(FIRST_PAUSE_NANOS, Waits.SECOND);
-        while (true) {
+        for (Sent sent = first; ; sent = null) {
             checkAllowed();
-            boolean last = deadline - System.nanoTime() <= 0;
-            LockAction request = request(last);
-            LockState before = runtime.waiters.current(action.lock());
+            boolean last = sent == null && deadline - System.nanoTime() <= 0;
+            LockAction request = sent == null ? request(last) : sent.request;
+            LockState before = sent == null ? runtime.waiters.current(action.lock()) : sent.before;
             Result.Locked locked;
             try {
-                locked = attempt(request);
+                locked = attempt(request, sent);
             } catch (Outage outage) {
                 if (deadline - System.nanoTime() <= 0) {
                     throw outage.error;
@@ -189,12 +241,13 @@ final class Acquisition {
     }
 
     /** Repeats a grant that arrives late, as after an election, because the caller would lose it almost at once. */
-    private Result.Locked attempt(LockAction request) throws InterruptedException, Outage {
+    private Result.Locked attempt(LockAction request, @Nullable Sent first) throws InterruptedException, Outage {
         checkNameOnceLevelIsKnown();
         long deadline = Waits.deadline(runtime.timeoutNanos);
-        while (true) {
-            sentAt = runtime.leaseClock.getAsLong();
-            Result.Locked locked = Failures.expect(Result.Locked.class, write(request));
+        for (Sent sent = first; ; sent = null) {
+            sentAt = sent == null ? runtime.leaseClock.getAsLong() : sent.at;
+            Result.Locked locked =
+                    Failures.expect(Result.Locked.class, sent == null ? write(request) : await(sent.call));
             uncertain = locked.token() != 0;
             if (!uncertain || runtime.leaseClock.getAsLong() - sentAt < action.leaseNanos() / 2) {
                 return locked;

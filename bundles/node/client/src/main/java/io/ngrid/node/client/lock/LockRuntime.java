@@ -45,7 +45,7 @@ final class LockRuntime {
         this.waiters = new LockWaiters();
         this.sender = new TaskTimer("ngrid-" + node + "-lock-sender");
         this.timer = new TaskTimer("ngrid-" + node + "-lock-timer");
-        this.releases = new Releases(client, timeoutNanos, sender);
+        this.releases = new Releases(client, timeoutNanos, sender, turns);
     }
 
     Thread thread(String name, Runnable body) {

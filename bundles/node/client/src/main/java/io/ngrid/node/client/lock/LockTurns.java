@@ -7,15 +7,28 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Lets only one thread of this node at a time contend for a lock, in arrival order [Q54]. Thread-safe. */
 final class LockTurns {
     private final Map<String, Set<Turn>> queues = new HashMap<>(); // guarded by this
 
-    synchronized Turn join(String lock) {
-        Turn turn = new Turn(lock);
+    /** @param sendAttempt sends the thread's first attempt, if {@link #successorOf} chooses it */
+    synchronized Turn join(String lock, Runnable sendAttempt) {
+        Turn turn = new Turn(lock, sendAttempt);
         queues.computeIfAbsent(lock, name -> new LinkedHashSet<>()).add(turn);
         return turn;
+    }
+
+    /**
+     * Finds the thread that waits for the end of an acquisition, so that its attempt can be sent right behind the release.
+     *
+     * @return the task that sends the attempt, which the caller must run; null if there is no such thread
+     */
+    synchronized @Nullable Runnable successorOf(String lock, long token) {
+        Set<Turn> queue = queues.get(lock);
+        Turn first = queue == null ? null : queue.iterator().next();
+        return first != null && first.previousToken == token && first.claim() ? first.sendAttempt : null;
     }
 
     /** Makes all threads check whether they are cancelled. */
@@ -27,11 +40,24 @@ final class LockTurns {
     final class Turn {
         private final Thread thread = Thread.currentThread();
         private final String lock;
+        private final Runnable sendAttempt;
         /** The token with which the previous thread has acquired the lock, or 0. */
         volatile long previousToken;
 
-        private Turn(String lock) {
+        private boolean claimed; // guarded by the enclosing instance
+
+        private Turn(String lock, Runnable sendAttempt) {
             this.lock = lock;
+            this.sendAttempt = sendAttempt;
+        }
+
+        /** Returns true for only one caller, which then decides about the first attempt: this turn's thread, or the sender of a release. */
+        boolean claim() {
+            synchronized (LockTurns.this) {
+                boolean first = !claimed;
+                claimed = true;
+                return first;
+            }
         }
 
         private Set<Turn> queue() {

@@ -61,13 +61,16 @@ final class LockWaiters {
         waiters.forEach(waiter -> LockSupport.unpark(waiter.thread));
     }
 
-    /** Waits until the replica shows the end of an acquisition, or until the deadline or an interrupt. */
-    void awaitEnd(String lock, long token, long deadline) {
+    /** Waits until the replica shows the end of an acquisition, until a condition holds, or until the deadline or an interrupt. */
+    void awaitEnd(String lock, long token, long deadline, BooleanSupplier done) {
         Waiter waiter = new Waiter(lock);
         waiter.awaitedToken = token;
         waiters.add(waiter);
         try {
-            while (!waiter.hasNews(replica) && deadline - System.nanoTime() > 0 && !waiter.thread.isInterrupted()) {
+            while (!waiter.hasNews(replica)
+                    && !done.getAsBoolean()
+                    && deadline - System.nanoTime() > 0
+                    && !waiter.thread.isInterrupted()) {
                 LockSupport.parkNanos(this, deadline - System.nanoTime());
             }
         } finally {

@@ -22,12 +22,14 @@ final class Releases {
     private final GridClient client;
     private final long timeoutNanos;
     private final TaskTimer sender;
+    private final LockTurns turns;
     private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
 
-    Releases(GridClient client, long timeoutNanos, TaskTimer sender) {
+    Releases(GridClient client, long timeoutNanos, TaskTimer sender, LockTurns turns) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
         this.sender = sender;
+        this.turns = turns;
     }
 
     Future<?> release(String lock, long token) {
@@ -80,7 +82,7 @@ final class Releases {
 
     private void send(LockAction action, long delayNanos, CompletableFuture<Boolean> done) {
         Runnable write = () -> {
-            var unused = client.write(action, timeoutNanos).whenComplete((response, error) -> {
+            var unused = write(action).whenComplete((response, error) -> {
                 if (error == null) {
                     answered(action, response, done);
                 } else if (isOutage(error)) {
@@ -91,6 +93,21 @@ final class Releases {
             });
         };
         sender.schedule(delayNanos, write);
+    }
+
+    /** The attempt of the next thread follows a release in the same commit. The session's order keeps it from overtaking [Q54]. */
+    private CompletableFuture<WriteResult> write(LockAction action) {
+        Runnable successor = action instanceof LockAction.Release release
+                ? turns.successorOf(release.lock(), release.token())
+                : null;
+        if (successor == null) {
+            return client.write(action, timeoutNanos);
+        }
+        try {
+            return client.writeWithNext(action, timeoutNanos);
+        } finally {
+            successor.run();
+        }
     }
 
     private void answered(LockAction action, WriteResult response, CompletableFuture<Boolean> done) {

@@ -20,6 +20,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
+import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
@@ -178,9 +179,15 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public PendingAck startAck(boolean beforeReceive) {
         handling.end(System.nanoTime(), true);
-        Supplier<GridClient.WriteResult> response =
-                ClusterCalls.startWrite(client, new DeliveryAction.Ack(id), timeoutNanos, beforeReceive);
+        Supplier<GridClient.WriteResult> response = ClusterCalls.startWrite(
+                client, new DeliveryAction.Ack(id), timeoutNanos, beforeReceive || freesElement());
         return () -> requireValid(settled(response.get()));
+    }
+
+    /** The next receive of its consumer may then be only moments away. */
+    boolean freesElement() {
+        GridState state = client.state();
+        return state != null && ExpectedElements.followsAck(state, id);
     }
 
     @Override
@@ -188,6 +195,9 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         GridState state = client.state();
         if (state == null) {
             return false;
+        }
+        if (ExpectedElements.needsAck(state, id.queue(), id.receipt())) {
+            return ExpectedElements.followsAck(state, id);
         }
         long ready = state.readyCount(id.queue());
         // Until this node has applied the receive, it counts this element as ready.

@@ -18,6 +18,7 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * <p>A write is QUEUED without a sequence, and then IN_FLIGHT with one sequence until it completes, across leader changes
  * [S3]. A blocking poll, receive or offer that finds no element or no capacity becomes WAITING, again without a sequence.
  * It is QUEUED again by the next wake, or completes when its wait expires [S5]. A call that only waits for its turn is WAITING from its start to its wake.
- * A poll or receive of a queue that looks empty here starts as WAITING too, and is QUEUED by a wake or by the end of its wait. A poll or receive whose elements
+ * A poll or receive of a queue that looks empty here starts as WAITING too, and is QUEUED by a wake or by the end of its wait. An acknowledgement
+ * that frees an element also makes a WAITING receive QUEUED. A poll or receive whose elements
  * were all damaged is QUEUED again [D7]. There are no other transitions.
  */
 public final class ClientProxy {
@@ -64,6 +66,11 @@ public final class ClientProxy {
             return 0;
         }
 
+        /** The state that this node has applied, if any. The proxy uses it only for predictions. */
+        default @Nullable GridState replica() {
+            return null;
+        }
+
         /** Whether this node has applied a feature level. */
         default boolean hasLevel(int level) {
             return false;
@@ -86,6 +93,7 @@ public final class ClientProxy {
     private final WritePipeline writes;
     private final SessionHandshake handshake;
     private final CallBatcher batcher;
+    private final AckFollowers ackFollowers;
     private final CallCompleter completer;
     private @Nullable String outOfServiceReason;
     private boolean hasQuorum = true;
@@ -108,6 +116,7 @@ public final class ClientProxy {
         writes = new WritePipeline(session, limits, flow, out::send);
         handshake = new SessionHandshake(start, out::send);
         batcher = new CallBatcher(nowNanos);
+        ackFollowers = new AckFollowers(out::replica, waiting);
         completer = new CallCompleter(
                 out,
                 connection,
@@ -145,9 +154,10 @@ public final class ClientProxy {
             startWaiting(turn);
             flush();
         } else if (call instanceof PendingWrite write
-                && write.waitsFirst
+                && (write.waitsFirst || ackFollowers.waitsForAck(write))
                 && connection.canSend()
                 && handshake.isOpen()) {
+            write.waitsFirst = true;
             completer.track(write);
             var unused = batcher.onCalled(write, now);
             startWaiting(write);
@@ -160,6 +170,10 @@ public final class ClientProxy {
                 writes.add(write);
                 if (renews && connection.canSend()) {
                     completer.renewalDelay.onSubmitted(write);
+                }
+                PendingWrite follower = ackFollowers.followerOf(write);
+                if (follower != null) {
+                    retry(follower, 0);
                 }
             } else if (call instanceof PendingRead read) {
                 reads.add(read);
@@ -511,6 +525,7 @@ public final class ClientProxy {
             return;
         }
         writes.onExecuted(write, bodies, now);
+        ackFollowers.onExecuted(write, result);
         completer.onElements(write, now);
         int kept = write.parts.keptCount(bodies);
         if (kept < bodies.size()
@@ -577,6 +592,9 @@ public final class ClientProxy {
         write.phase = PendingWrite.Phase.WAITING;
         waiting.add(write);
         completer.reschedule(write, write.waitEnd());
+        if (ackFollowers.followsUnsentAck(write)) {
+            retry(write, 0);
+        }
     }
 
     private void onRejected(UUID session, long sequence, Rejection rejection) {

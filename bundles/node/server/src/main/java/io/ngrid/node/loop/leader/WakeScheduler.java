@@ -125,7 +125,7 @@ final class WakeScheduler {
         @SuppressWarnings("ReferenceEquality") // the state is immutable, so an unchanged queue is the same object
         long limit(GridState state, long nowNanos) {
             long applied = state.awaitedCount(key.queue, key.room);
-            long ready = Math.min(applied, Integer.MAX_VALUE) + expectedCount();
+            long ready = Math.min(applied, isExclusive(state) ? 1 : Integer.MAX_VALUE) + expectedCount();
             if (waiters.isEmpty() && nowNanos - pauseEndsNanos >= MEMORY_NANOS) {
                 tooLarge = null;
             }
@@ -138,6 +138,12 @@ final class WakeScheduler {
             }
             long delay = failures < 2 * rotation() ? 0 : RETRY_NANOS;
             return nowNanos - pauseEndsNanos >= delay ? Math.min(1, ready) : 0;
+        }
+
+        /** One receive blocks a strict queue. If several nodes were woken, the one nearest to the leader would always get the element. */
+        private boolean isExclusive(GridState state) {
+            QueueState queue = key.room ? null : state.queue(key.queue);
+            return queue != null && queue.isStrict() && queue.totals().receipts() > 0;
         }
 
         /**

@@ -208,6 +208,7 @@ final class WriteSequencer {
         } else if (!write.resent()
                 && looksEmpty(write.action(), state)
                 && !wakes.isEarly(write.wake())
+                && !mayFollowAck(write.action(), session, state)
                 && !session.wouldStallHeld(state.appliedIndex())) {
             if (confirmed && session.isLastProposalApplied(state.appliedIndex())) {
                 answerPoll(from, write, session, state);
@@ -218,6 +219,14 @@ final class WriteSequencer {
         } else {
             propose(from, write, session, cost, state);
         }
+    }
+
+    /** Whether an unappended write of the session may free an element for this receive. It then shares that write's fsync [S5]. */
+    private static boolean mayFollowAck(Action action, SessionWrites session, GridState state) {
+        return action instanceof DeliveryAction.Receive receive
+                && session.lastProposal != null
+                && session.lastProposal.index == 0
+                && ExpectedElements.needsAck(state, receive.queue(), 0);
     }
 
     private static boolean looksEmpty(Action action, GridState state) {
