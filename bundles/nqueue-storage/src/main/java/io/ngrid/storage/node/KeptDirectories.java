@@ -12,6 +12,7 @@ import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ final class KeptDirectories {
     private static final int ID_LENGTH = 8;
 
     private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f]{" + ID_LENGTH + "}(-[0-9]+)?");
+
+    /** Any other name is an operator's or the file system's. */
+    private static final Pattern OWN_NAME = Pattern.compile("[\\w-]+");
 
     private KeptDirectories() {}
 
@@ -57,25 +61,40 @@ final class KeptDirectories {
         List<KeptCopy> copies = new ArrayList<>();
         for (String name : disk.list("")) {
             if (isKept(name)) {
-                addIfDataDirectory(disk, name, Origin.REFILL, copies);
-            } else if (name.startsWith(Origin.SETUP.prefix())) {
-                addIfDataDirectory(disk, name, Origin.SETUP, copies);
-            } else if (name.equals(Origin.RECOVERY.prefix())) {
-                for (String cluster : disk.list(name)) {
-                    addIfDataDirectory(disk, Segments.path(name, cluster), Origin.RECOVERY, copies);
+                if (entries(disk, name)
+                        .map(names -> names.contains(NodeGroup.DIRECTORY))
+                        .orElse(true)) {
+                    copies.add(new KeptCopy(name, Origin.REFILL, cluster(disk, name)));
                 }
-            } else if (name.equals(Origin.UNCONFIRMED.prefix())
-                    && !disk.list(name).isEmpty()) {
-                copies.add(new KeptCopy(name, Origin.UNCONFIRMED, null));
+            } else if (name.startsWith(Origin.SETUP.prefix())) {
+                addUnlessEmpty(disk, "", name, Origin.SETUP, copies);
+            } else if (name.equals(Origin.UNCONFIRMED.prefix())) {
+                addUnlessEmpty(disk, "", name, Origin.UNCONFIRMED, copies);
+            } else if (name.equals(Origin.RECOVERY.prefix())
+                    && !disk.isLink(name)) { // a link can lead to any node's data
+                for (String cluster : entries(disk, name).orElse(List.of())) {
+                    addUnlessEmpty(disk, name, cluster, Origin.RECOVERY, copies);
+                }
             }
         }
         return List.copyOf(copies);
     }
 
-    private static void addIfDataDirectory(Disk disk, String path, Origin origin, List<KeptCopy> copies)
-            throws IOException {
-        if (disk.list(path).contains(NodeGroup.DIRECTORY)) {
-            copies.add(new KeptCopy(path, origin, cluster(disk, path)));
+    private static void addUnlessEmpty(Disk disk, String parent, String name, Origin origin, List<KeptCopy> copies) {
+        String path = Segments.path(parent, name);
+        if (OWN_NAME.matcher(name).matches()
+                && entries(disk, path).map(names -> !names.isEmpty()).orElse(true)) {
+            copies.add(new KeptCopy(path, origin, null));
+        }
+    }
+
+    /** Returns empty if the directory cannot be read. It may still hold data, and must not hide the others. */
+    private static Optional<List<String>> entries(Disk disk, String path) {
+        try {
+            return Optional.of(disk.list(path));
+        } catch (IOException e) {
+            StorageFailures.rethrowShortage(disk, "list " + path, e);
+            return Optional.empty();
         }
     }
 
@@ -95,9 +114,8 @@ final class KeptDirectories {
         if (!names.contains(directory)) {
             throw new IllegalArgumentException(
                     "nothing was deleted: " + disk.root() + " has no kept files named " + Printable.value(directory)
-                            + (names.isEmpty()
-                                    ? "; use the node that ngrid:findings names"
-                                    : "; it has " + String.join(", ", names)));
+                            + "; use the node that ngrid:findings names"
+                            + (names.isEmpty() ? "" : ". This node keeps other files, in " + String.join(", ", names)));
         }
         if (!disk.isLink(directory) && disk.exists(group(directory))) {
             deleteInSteps(disk, group(directory), onFile);

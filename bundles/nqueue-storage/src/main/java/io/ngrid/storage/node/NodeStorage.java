@@ -22,6 +22,7 @@ import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.LogChain;
 import io.ngrid.storage.log.LogFiles;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -276,6 +277,11 @@ public final class NodeStorage implements Storage {
     public void deleteKeptCopy(String directory, Consumer<String> onFile) {
         try {
             KeptDirectories.delete(disk, directory, onFile);
+        } catch (AccessDeniedException e) { // the JDK's message is only the file's name
+            throw new StorageException(
+                    "cannot delete all of " + directory + " in " + disk.root() + ": permission denied for "
+                            + e.getMessage() + "; correct that, and repeat the command",
+                    e);
         } catch (IOException e) {
             throw StorageFailures.of(disk, "delete " + directory, e);
         }

@@ -195,7 +195,8 @@ class MetricsServletTest {
                 "ngrid_peer_lag_entries",
                 "ngrid_peer_ack_duration_seconds",
                 "ngrid_certificate_expiry_timestamp_seconds"));
-        assertThat(find("`(ngrid_\\w+)[`{]", Files.readString(AlertRulesTest.MANUAL)))
+        String figures = Files.readString(AlertRulesTest.MANUAL.resolveSibling("status.md"));
+        assertThat(find("`(ngrid_\\w+)[`{]", Files.readString(AlertRulesTest.MANUAL) + figures))
                 .hasSameElementsAs(exported);
         assertThat(find("\\b(ngrid_\\w+?)(?:_bucket)?\\b", Files.readString(AlertRulesTest.RULES)))
                 .isSubsetOf(exported);

@@ -125,6 +125,7 @@ class CommandsTest {
                             switch (name) {
                                 case "allFindings" -> List.of();
                                 case "olderNodes" -> "";
+                                case "figures" -> Map.of();
                                 case "damagedElements" -> new DamagedElements(0, List.of());
                                 default -> null;
                             });

@@ -94,7 +94,8 @@ public enum FindingType {
             Section.NODE_WARNING,
             "A node [keeps former data](replace-disk.md#kept-files), for example from before a refill. The finding names the"
                     + " subdirectory, and the condition for its deletion.",
-            "Export what you need with bin/ngrid-export, and then run this on {name}: ngrid:kept-files-delete {directory}"),
+            "If you need its data, save it on {name} with bin/ngrid-export {path} > old.jsonl, and load that with ngrid:import --append."
+                    + " Then run this on {name}: ngrid:kept-files-delete {directory}"),
     MEMBERSHIP(Section.NODE_WARNING, "The membership needs your decision.", "{remedy}"),
     PEERS_OUTDATED(
             Section.NODE_WARNING,

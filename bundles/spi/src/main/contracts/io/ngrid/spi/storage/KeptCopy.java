@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Files that a node no longer uses, but keeps in its data directory.
  *
  * @param directory their path, relative to the data directory. Except for {@link Origin#UNCONFIRMED}, it is itself a data directory
- * @param cluster the cluster whose data it has; null if its identity cannot be read
+ * @param cluster the cluster whose data it has; null if its identity cannot be read, or if it is not from a refill
  */
 public record KeptCopy(
         String directory, Origin origin, @Nullable ClusterId cluster) {

@@ -695,13 +695,13 @@ public final class Mutants {
             Mutant.of(
                     "216",
                     "an entry stays held without renewals as long as it has an owner",
-                    SPI + "held/EntryState.java",
+                    "spi/src/main/copied/io/ngrid/spi/held/EntryState.java",
                     "(owner == null || !owner.covers(now))",
                     "owner == null"),
             Mutant.of(
                     "217",
                     "a recovery replaces the value of another writer",
-                    SPI + "held/EntryState.java",
+                    "spi/src/main/copied/io/ngrid/spi/held/EntryState.java",
                     "stored.version() == EntryLeases.ABSENT || isFromUncertainWrite(stored, ours)",
                     "true"),
             Mutant.of(

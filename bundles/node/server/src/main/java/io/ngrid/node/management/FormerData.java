@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.storage.KeptCopy;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,8 @@ import java.util.function.Predicate;
 /** Reports the kept files that do not come from a refill. Only an operator deletes them. */
 final class FormerData {
     private final NodeId self;
-    private final Predicate<String> mayHaveContent;
+    private final Path dataDirectory;
+    private final Predicate<Path> mayHaveContent;
 
     /** A former data directory does not change, so it is read once. */
     private final Map<KeptCopy, Boolean> contents = new HashMap<>();
@@ -20,7 +22,8 @@ final class FormerData {
     private volatile List<NodeCondition> conditions = List.of();
 
     /** @param mayHaveContent tells whether a subdirectory may have elements or entries */
-    FormerData(NodeId self, Predicate<String> mayHaveContent) {
+    FormerData(NodeId self, Path dataDirectory, Predicate<Path> mayHaveContent) {
+        this.dataDirectory = dataDirectory.toAbsolutePath();
         this.self = self;
         this.mayHaveContent = mayHaveContent;
     }
@@ -35,7 +38,8 @@ final class FormerData {
         contents.keySet().retainAll(copies);
         conditions = copies.stream()
                 .filter(copy -> copy.origin() == KeptCopy.Origin.UNCONFIRMED
-                        || contents.computeIfAbsent(copy, unread -> mayHaveContent.test(unread.directory())))
+                        || contents.computeIfAbsent(
+                                copy, unread -> mayHaveContent.test(dataDirectory.resolve(unread.directory()))))
                 .map(this::condition)
                 .toList();
     }
@@ -47,7 +51,9 @@ final class FormerData {
             case SETUP -> "its data from before a setup file";
             case UNCONFIRMED -> "the bodies of damaged elements that it cannot prove to be committed";
         };
-        String advice = FindingType.FILES_KEPT.advice(Map.of("name", self.value(), "directory", copy.directory()));
+        String path = "\"" + dataDirectory.resolve(copy.directory()) + "\"";
+        String advice = FindingType.FILES_KEPT.advice(
+                Map.of("name", self.value(), "directory", copy.directory(), "path", path));
         return NodeCondition.of(
                         FindingType.FILES_KEPT,
                         "node",

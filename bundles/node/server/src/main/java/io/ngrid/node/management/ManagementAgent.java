@@ -89,9 +89,7 @@ public final class ManagementAgent implements AutoCloseable {
         sender = new NoticeSender(engine);
         leader = new LeaderCalls(engine);
         peers = new PeerCalls(engine, consumers);
-        formerData = new FormerData(
-                config.nodeId(),
-                name -> mayHaveContent.test(config.dataDirectory().resolve(name)));
+        formerData = new FormerData(config.nodeId(), config.dataDirectory(), mayHaveContent);
         keptFiles = new KeptFilesCleaner(config.nodeId(), engine, client, formerData);
         copyQueries = new CopyQueries(engine, client);
         addresses = new VoterAddresses(config, engine);

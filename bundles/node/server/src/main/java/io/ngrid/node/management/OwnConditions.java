@@ -4,6 +4,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.ContainerProblem;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ public final class OwnConditions {
     private static List<NodeCondition> bounded(Stream<NodeCondition> all) {
         Map<String, Integer> counts = new HashMap<>();
         return all.filter(each -> counts.merge(each.code(), 1, Integer::sum) <= MAX_PER_CODE)
+                .sorted(Comparator.comparing(each -> !each.critical()))
                 .limit(MAX_CONDITIONS)
                 .map(each -> new NodeCondition(
                         each.code(),

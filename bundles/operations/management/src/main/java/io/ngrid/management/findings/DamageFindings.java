@@ -153,7 +153,9 @@ public final class DamageFindings {
                 "Free disk space, move that subdirectory to another disk, or start the other voters, which need release 1.10.0 or later."
                         + " To delete what may be the last copy of some data, run this on " + node
                         + ": ngrid:kept-files-delete " + files.directory();
-            case OPERATOR -> FindingType.FILES_KEPT.advice(Map.of("name", node, "directory", files.directory()));
+            case OPERATOR ->
+                FindingType.FILES_KEPT.advice(Map.of(
+                        "name", node, "directory", files.directory(), "path", "DATA-DIRECTORY/" + files.directory()));
         };
         return Finding.of(
                         FindingType.FILES_KEPT,

@@ -24,8 +24,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The data that a setup file, a forced recovery or a snapshot has left in the data directory. */
 class FormerDataTest {
-    private static final List<String> REPORTED =
-            List.of("before-setup-damaged", "before-setup-entry", "before-setup-nested", "given-up/1", "unconfirmed");
+    private static final List<String> REPORTED = List.of(
+            "before-setup-damaged",
+            "before-setup-entry",
+            "before-setup-loop",
+            "before-setup-nested",
+            "before-setup-partial",
+            "given-up/1",
+            "unconfirmed");
 
     @TempDir
     Path data;
@@ -46,6 +52,10 @@ class FormerDataTest {
         Files.createDirectory(data.resolve("before-setup-nested/kept-12345678"));
         Files.writeString(Files.createDirectory(data.resolve("unconfirmed")).resolve("7-1"), "a");
         Files.writeString(data.resolve("before-setup-notes.txt"), "not a directory");
+        Files.writeString(data.resolve("before-setup-1 notes.txt"), "an operator's name");
+        Files.createDirectories(data.resolve("given-up/lost+found/1"));
+        Files.createSymbolicLink(data.resolve("before-setup-loop"), Path.of("before-setup-loop"));
+        Files.createDirectories(data.resolve("before-setup-partial/kept-12345678/group-0"));
 
         try (NGridNode node = start(data);
                 ManagementService service = new ManagementService((NodeView) node)) {
@@ -57,7 +67,7 @@ class FormerDataTest {
             }
 
             for (String directory : REPORTED) {
-                assertThat(data.resolve(directory)).exists();
+                assertThat(data.resolve(directory)).existsNoFollowLinks();
                 cluster.deleteKeptFiles(directory);
                 assertThat(data.resolve(directory)).doesNotExist();
             }
@@ -65,6 +75,20 @@ class FormerDataTest {
                     .untilAsserted(() -> assertThat(reported(service)).isEmpty());
         }
         assertThat(data.resolve("before-setup-consumed/group-0")).exists();
+    }
+
+    @Test
+    void linkToOtherDataIsNotFollowed() throws IOException {
+        leave("other", node -> node.queue("orders", Codecs.string()).add("a"));
+        Path live = Files.createDirectory(data.resolve("live"));
+        Files.createSymbolicLink(live.resolve("given-up"), data);
+
+        try (NGridNode node = start(live)) {
+            for (String directory : List.of("given-up/live", "given-up/other")) {
+                assertThatIllegalArgumentException().isThrownBy(() -> ((NodeView) node).deleteKeptFiles(directory));
+            }
+        }
+        assertThat(data.resolve("other/group-0/log")).isNotEmptyDirectory();
     }
 
     /** Returns the argument of the command that each finding advises. */
