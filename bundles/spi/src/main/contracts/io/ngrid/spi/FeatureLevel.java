@@ -178,6 +178,12 @@ public final class FeatureLevel {
     /** A polled batch that is too large for its caller returns to its queue, and the result of a poll has the options of its elements. */
     public static final int RETURNED_POLLS = 14;
 
+    /** An atomic step or another large write can be the only step of a batch, which the leader does not send back. */
+    public static final int SHARED_WRITES = 14;
+
+    /** A node reads the bodies of its polls and receives from its own replica. */
+    public static final int REPLICA_BODIES = 14;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 14;
 

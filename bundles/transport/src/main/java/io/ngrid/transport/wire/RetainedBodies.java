@@ -16,11 +16,13 @@ import java.util.function.Predicate;
  * the leader has released it, so every reference resolves. Thread-safe.
  */
 public final class RetainedBodies {
-    static final int MAX_BODY_BYTES = 1 << 20;
-    static final long MAX_RECEIVED_BYTES = 2 << 20;
+    /** 1.5 MiB, which leaves room for the names and headers in a write of 1 MiB. */
+    static final int MAX_BODY_BYTES = 3 << 19;
 
-    /** Leaves room beside the bodies that the leader retains although they never became entries. */
-    static final long MAX_SENT_BYTES = 2 * MAX_RECEIVED_BYTES;
+    static final long MAX_RECEIVED_BYTES = 2L * MAX_BODY_BYTES;
+
+    /** Leaves room for a proxy's full window beside the bodies that the leader retains although they never became entries. */
+    static final long MAX_SENT_BYTES = 12 << 20;
 
     private static final byte[] OMITTED = {};
 

@@ -105,7 +105,7 @@ class RetainedBodiesTest {
     void requestsThatNeverBecomeEntriesTakeBoundedMemory() {
         Pipe requests = new Pipe(new RetainedBodies(), new RetainedBodies());
         long retained = 0;
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 20; i++) {
             requests.send(new ClientRequest(new byte[1 << 20]), true);
             retained += requests.frames.element() instanceof RetainedRequest request ? request.body().length : 0;
             requests.deliver();

@@ -1,6 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,14 @@ public sealed interface Action
     /** Whether this action may be batched with other operations in one entry. */
     default boolean isBatchable() {
         return opcode().batchable;
+    }
+
+    /** Whether this action may be the only step of a batch, from {@link FeatureLevel#SHARED_WRITES} even if it is not batchable. */
+    default boolean isShareable() {
+        return switch (opcode()) {
+            case ATOMICALLY, IDEMPOTENT, OFFER_EACH, PUT_ALL, PUT_WITH_TTL, PUT_WITH_EXPIRY -> true;
+            default -> isBatchable();
+        };
     }
 
     /**

@@ -57,6 +57,13 @@ public sealed interface Command {
             return new Batch(session, first, floor, closed, sequences, steps);
         }
 
+        /** Whether it consists of one action that must not share its entry with others. */
+        public boolean isExclusive() {
+            return steps.size() == 1
+                    && steps.get(0) instanceof Single single
+                    && !single.action().isBatchable();
+        }
+
         /** The number of operations. */
         public int count() {
             int count = 0;

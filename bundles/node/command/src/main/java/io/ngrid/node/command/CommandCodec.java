@@ -115,6 +115,11 @@ public final class CommandCodec {
         } else if (isShared(payload) && level < FeatureLevel.SHARED_BATCHES) {
             throw new IllegalArgumentException(
                     "a shared batch needs feature level " + FeatureLevel.SHARED_BATCHES + ", the cluster has " + level);
+        } else if (command instanceof Command.Batch batch
+                && batch.isExclusive()
+                && level < FeatureLevel.SHARED_WRITES) {
+            throw new IllegalArgumentException("this action cannot be batched below feature level "
+                    + FeatureLevel.SHARED_WRITES + ", the cluster has " + level);
         } else if (command instanceof Command.MarkDamaged && level < FeatureLevel.DAMAGED_ELEMENTS) {
             throw new IllegalArgumentException("damaged elements need feature level " + FeatureLevel.DAMAGED_ELEMENTS
                     + ", the cluster has " + level);
@@ -212,20 +217,20 @@ public final class CommandCodec {
         if (count < 1 || count > in.remaining()) {
             throw new IllegalArgumentException("a batch of " + count + " steps");
         }
-        return in.list(count, CommandCodec::step);
+        return in.list(count, each -> step(each, count == 1));
     }
 
-    private static Command.Step step(ByteReader in) {
+    private static Command.Step step(ByteReader in, boolean alone) {
         int code = in.u8();
         return switch (code) {
             case OFFERS -> new Command.Offers(in.string(), in.elements());
-            case SINGLE -> single(ActionCodec.read(in));
+            case SINGLE -> single(ActionCodec.read(in), alone);
             default -> throw new IllegalArgumentException("unknown batch step code " + code);
         };
     }
 
-    private static Command.Step single(Action action) {
-        if (!action.isBatchable()) {
+    private static Command.Step single(Action action, boolean alone) {
+        if (!(alone ? action.isShareable() : action.isBatchable())) {
             throw new IllegalArgumentException(action.getClass().getSimpleName() + " cannot be batched");
         }
         return new Command.Single(action);

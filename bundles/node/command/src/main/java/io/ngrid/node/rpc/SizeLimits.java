@@ -43,6 +43,16 @@ public record SizeLimits(int frameBytes) {
         return frameBytes / 64;
     }
 
+    /** A single write that the leader does not send back to its node: 1 MiB by default, with room for the headers of 1,000 messages. */
+    public int sharedBytes() {
+        return frameBytes / 16 + frameBytes / 64;
+    }
+
+    /** The size from which a node reads the bodies of a response from its own replica [R9]. */
+    public int omittedBytes() {
+        return scaled(512);
+    }
+
     /** The reads, or their answers, that share a message. */
     public int joinedBytes() {
         return frameBytes / 256;

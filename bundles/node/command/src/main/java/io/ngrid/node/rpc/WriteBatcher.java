@@ -22,6 +22,7 @@ public final class WriteBatcher {
     private static final int MIN_SHARED_OFFER_BYTES = 512;
 
     private final long maxBytes;
+    private final long maxSharedBytes;
     private final IntPredicate hasLevel;
     private final Consumer<Request> out;
     private final List<Request.Write> buffered = new ArrayList<>();
@@ -35,6 +36,7 @@ public final class WriteBatcher {
      */
     public WriteBatcher(SizeLimits limits, IntPredicate hasLevel, Consumer<Request> out) {
         this.maxBytes = limits.batchBytes();
+        this.maxSharedBytes = limits.sharedBytes();
         this.hasLevel = hasLevel;
         this.out = out;
     }
@@ -62,8 +64,21 @@ public final class WriteBatcher {
             bytes += size;
         } else {
             flush();
-            out.accept(request);
+            out.accept(
+                    request instanceof Request.Write write && isSharedAlone(write)
+                            ? Request.Batch.of(List.of(write), true)
+                            : request);
         }
+    }
+
+    /** Whether a write that is not batchable becomes a shared batch of its own, so that the leader does not send it back. */
+    private boolean isSharedAlone(Request.Write write) {
+        return !write.resent()
+                && write.wake() == 0
+                && write.action().isShareable()
+                && write.action().bytes() >= ClientRequest.LARGE_BYTES
+                && Request.Write.sizeOf(write.action()) <= maxSharedBytes
+                && hasLevel.test(FeatureLevel.SHARED_WRITES);
     }
 
     /**
@@ -87,7 +102,7 @@ public final class WriteBatcher {
                     ? MIN_SHARED_OFFER_BYTES
                     : ClientRequest.LARGE_BYTES;
             boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= minBytes
-                    && bytes <= maxBytes
+                    && bytes <= maxSharedBytes
                     && hasLevel.test(FeatureLevel.SHARED_BATCHES);
             Request next = buffered.size() == 1 && !shared ? buffered.get(0) : Request.Batch.of(buffered, shared);
             discard();

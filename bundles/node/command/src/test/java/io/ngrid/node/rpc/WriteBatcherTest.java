@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.FeatureLevel;
@@ -81,6 +83,35 @@ class WriteBatcherTest {
         assertThat(atLeader.writes()).usingRecursiveComparison().isEqualTo(List.of(write));
         assertThat(CommandCodec.operations(payload)).isEqualTo(new CommandCodec.Operations(SESSION, 1));
         assertThatThrownBy(() -> CommandCodec.decode(payload, 9)).hasMessageContaining("needs feature level 10");
+    }
+
+    @Test
+    void singleWriteIsSharedUpToOneMebibyte() {
+        send(offer("a", 1 << 20));
+        Request tooLarge = send(offer("a", 2 << 20));
+        batches.flush();
+        assertThat(CommandCodec.isShared(((Request.Batch) sent.get(0)).payload()))
+                .isTrue();
+        assertThat(sent.get(1)).isSameAs(tooLarge);
+    }
+
+    @Test
+    void largeAtomicStepIsASharedBatchOfItsOwn() {
+        Action step = new CompositeAction.Atomically(List.of(), List.of(offer("a", ClientRequest.LARGE_BYTES)));
+        send(offer("a", 1));
+        send(step);
+        send(offer("a", 1));
+        assertThat(sizes()).containsExactly(1, 1, 1);
+        byte[] payload = ((Request.Batch) sent.get(1)).payload();
+        assertThat(CommandCodec.isShared(payload)).isTrue();
+        assertThat(((Command.Batch) CommandCodec.decode(payload, level)).isExclusive())
+                .isTrue();
+        assertThatThrownBy(() -> CommandCodec.decode(payload, FeatureLevel.SHARED_WRITES - 1))
+                .hasMessageContaining("cannot be batched");
+
+        Command two = new Command.Batch(SESSION, 1, 1, List.of(), List.of(), Command.steps(List.of(step, step)));
+        assertThatThrownBy(() -> CommandCodec.decode(CommandCodec.encode(two)))
+                .hasMessageContaining("cannot be batched");
     }
 
     @Test

@@ -12,12 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the tests catch mutants that accept a stale snapshot, or send an oversized response. */
+/** Checks that the tests catch mutants that accept a stale snapshot, send an oversized response, or overfill the maps. */
 class LoopMutantsTest {
     private static final String LOOP = "node/server/src/main/java/io/ngrid/node/loop/";
     private static final String STALE =
             "io.ngrid.node.loop.group.SnapshotInstallTest#ignoresSnapshotAtOrBelowCommitIndex";
     private static final String SPLIT = "io.ngrid.node.loop.leader.LargeResultsTest#splitsTheResultsOfABatch";
+    private static final String EXCHANGE =
+            "io.ngrid.node.loop.leader.LeaderRequestsTest#sharedWritesDoNotExchangeTheSameEntryOfFullMaps";
 
     @TempDir
     Path directory;
@@ -29,7 +31,7 @@ class LoopMutantsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {STALE, SPLIT})
+    @ValueSource(strings = {STALE, SPLIT, EXCHANGE})
     void passesWithoutMutant(String test) {
         assertThat(MutationCase.failure(test, directory)).isEmpty();
     }
@@ -53,7 +55,14 @@ class LoopMutantsTest {
                 LOOP + "leader/ResponseSender.java",
                 "ResponseSender::sizeOf",
                 "part -> 0");
+        Mutant exchanged = Mutant.of(
+                "239",
+                "shared writes spend the memory of one map entry twice",
+                LOOP + "leader/LeaderRequests.java",
+                "admission.tracksExchanges(state)",
+                "false");
         return MutationCase.selected(List.of(
+                new MutationCase(exchanged, EXCHANGE),
                 new MutationCase(installed, STALE),
                 new MutationCase(accepted, STALE),
                 new MutationCase(oversized, SPLIT)));

@@ -199,7 +199,11 @@ public final class LeaderRequests {
         } else if (request instanceof Request.Write write) {
             writes.write(from, write, state);
         } else if (request instanceof Request.Batch batch) {
-            writes.write(from, batch, state);
+            if (batch.command().isExclusive() && admission.tracksExchanges(state)) {
+                writes.write(from, batch.writes().get(0), state);
+            } else {
+                writes.write(from, batch, state);
+            }
         }
     }
 

@@ -82,9 +82,14 @@ final class WriteAdmission {
         unappliedGrowth += cost.growth();
     }
 
+    /** Whether the writes of several keys must be reported to {@link #proposedAlone}. */
+    boolean tracksExchanges(GridState state) {
+        return memory.areMapsFull(state);
+    }
+
     /** Notes a write that has its own entry, as every write of several keys does. */
     void proposedAlone(GridState state, Action action, Proposal proposal) {
-        if (memory.areMapsFull(state)) {
+        if (tracksExchanges(state)) {
             exchanges.proposed(state, action, proposal);
         }
     }

@@ -24,6 +24,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.StorageException;
 import java.util.Collections;
@@ -105,6 +106,28 @@ class LeaderRequestsTest {
 
     private static Action put(String key, int bytes) {
         return new MapAction.Put("m", key.getBytes(US_ASCII), new byte[bytes], MapAction.Condition.ALWAYS, 0);
+    }
+
+    /** [Q16] Both writes would spend the memory that the entry {@code a} frees. */
+    @Test
+    void sharedWritesDoNotExchangeTheSameEntryOfFullMaps() {
+        LeaderScript leader = new LeaderScript(RequestLimiter.of(SizeLimits.DEFAULT), SizeLimits.DEFAULT, 10_000);
+        leader.commit();
+        leader.raiseLevel();
+        leader.write(1, new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
+        leader.commit();
+        leader.write(2, put("a", 9_871));
+        leader.commit();
+        assertThat(leader.responses()).hasSize(2).allMatch(Response.Executed.class::isInstance);
+
+        for (byte key : new byte[] {3, 4}) {
+            leader.writeBatch(
+                    key,
+                    new MapAction.PutAll(
+                            "m", List.of(new byte[] {'a'}, new byte[] {key}), List.of(new byte[0], new byte[9_000])));
+        }
+
+        assertThat(leader.responses()).containsExactly(MapExchanges.CONFLICT.toResponse(LeaderScript.SESSION, 4));
     }
 
     /** Every node keeps all maps on its heap. */
