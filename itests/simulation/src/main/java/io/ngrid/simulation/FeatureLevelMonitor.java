@@ -2,6 +2,7 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -72,6 +73,14 @@ final class FeatureLevelMonitor {
                     highestSupported.getOrDefault(to, FeatureLevel.FIRST) >= FeatureLevel.DOWNTIME,
                     "[U1]",
                     () -> to + " supports level " + level + ", but receives a clock report");
+        }
+        if (message instanceof ClientResponse response
+                && highestSupported.getOrDefault(to, FeatureLevel.FIRST) < FeatureLevel.REPLICA_BODIES) {
+            monitor.require(
+                    ClientCodec.decodeResponses(response.body()).stream()
+                            .noneMatch(Response.Abridged.class::isInstance),
+                    "[U1]",
+                    () -> to + " supports level " + level + ", but receives an abridged response");
         }
         if (level < FeatureLevel.JOINED_READS && committed < FeatureLevel.JOINED_READS) {
             monitor.require(

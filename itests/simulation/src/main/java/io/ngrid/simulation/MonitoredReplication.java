@@ -139,6 +139,11 @@ final class MonitoredReplication implements Replication {
     }
 
     @Override
+    public long sentIndexOf(Member follower) {
+        return core.sentIndexOf(follower);
+    }
+
+    @Override
     public long nextTickNanos() {
         return core.nextTickNanos();
     }

@@ -207,6 +207,11 @@ final class VariedReplication implements Replication {
     }
 
     @Override
+    public long sentIndexOf(Member follower) {
+        return core.sentIndexOf(follower);
+    }
+
+    @Override
     public long nextTickNanos() {
         return core.nextTickNanos();
     }

@@ -148,6 +148,11 @@ final class ManualTime implements ReplicationFactory, InstantSource {
         }
 
         @Override
+        public long sentIndexOf(Member follower) {
+            return core.sentIndexOf(follower);
+        }
+
+        @Override
         public Configuration configuration() {
             return core.configuration();
         }

@@ -144,6 +144,18 @@ final class Leader {
         return known != null && known.knownIndex() >= index;
     }
 
+    long sentIndexOf(Member member) {
+        Progress follower = followers.get(member);
+        return follower == null ? 0 : follower.sentIndex();
+    }
+
+    void onCommitAwaited(Member member, long index, Effects out) {
+        Progress follower = followers.get(member);
+        if (follower != null) {
+            follower.onCommitAwaited(index, local.commitment.index(), out);
+        }
+    }
+
     void preferFollower(Member node) {
         selector.prefer(node);
     }

@@ -377,6 +377,16 @@ final class Progress {
         knownCommitIndex = Math.max(knownCommitIndex, index);
     }
 
+    long sentIndex() {
+        return mode == Mode.STREAM ? next - 1 : 0;
+    }
+
+    void onCommitAwaited(long index, long commitIndex, Effects out) {
+        if (index <= sentIndex() && index > Math.max(sentCommitIndex, knownCommitIndex)) {
+            send(commitIndex, List.of(), out);
+        }
+    }
+
     long knownIndex() {
         return knownCommitIndex;
     }

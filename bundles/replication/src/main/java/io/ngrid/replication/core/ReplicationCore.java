@@ -111,6 +111,8 @@ public final class ReplicationCore implements Replication {
             leader.onDiskStatus(report.from(), report.impaired(), report.lastIndex());
         } else if (event instanceof ReplicationEvent.BusiestNodeChanged moved) {
             leader.preferFollower(moved.node());
+        } else if (event instanceof ReplicationEvent.CommitAwaited awaited) {
+            leader.onCommitAwaited(awaited.follower(), awaited.index(), out);
         } else if (event instanceof ReplicationEvent.SnapshotPinned pinned) {
             leader.onSnapshotPinned(pinned.to(), pinned.index());
         } else if (event instanceof ReplicationEvent.SnapshotProgressed moved) {
@@ -242,6 +244,11 @@ public final class ReplicationCore implements Replication {
     @Override
     public boolean isKnownTo(Member member, long index) {
         return leader != null && leader.isKnownTo(member, index);
+    }
+
+    @Override
+    public long sentIndexOf(Member member) {
+        return leader == null ? 0 : leader.sentIndexOf(member);
     }
 
     @Override

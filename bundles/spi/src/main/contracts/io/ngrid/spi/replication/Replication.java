@@ -45,6 +45,14 @@ public interface Replication {
     boolean isKnownTo(Member follower, long index);
 
     /**
+     * The index up to which entries have been sent to a follower, so that they precede any later message [R9].
+     *
+     * @param follower the follower
+     * @return 0 if entries are not being streamed to it, or if this node is not the leader
+     */
+    long sentIndexOf(Member follower);
+
+    /**
      * The read index for a read that needs no heartbeat round, because its sender and this leader are a commit quorum [L4].
      *
      * @param sender the node whose caller reads

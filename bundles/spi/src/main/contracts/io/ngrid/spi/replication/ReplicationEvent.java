@@ -92,6 +92,14 @@ public sealed interface ReplicationEvent {
     record BusiestNodeChanged(Member node) implements ReplicationEvent {}
 
     /**
+     * Leader only: a caller waits until a follower has applied a committed entry, so its commit is announced without a delay [R9].
+     *
+     * @param follower the follower
+     * @param index the entry's index
+     */
+    record CommitAwaited(Member follower, long index) implements ReplicationEvent {}
+
+    /**
      * This node has no leader and needs entries from a peer [E4]: request them.
      *
      * @param from the peer

@@ -47,6 +47,7 @@ public final class ClientCodec {
     private static final int PART = 11;
     private static final int RESULTS = 12;
     private static final int UNREADABLE = 14;
+    private static final int ABRIDGED = 15;
 
     private ClientCodec() {}
 
@@ -178,7 +179,10 @@ public final class ClientCodec {
     public static Response decodeResponse(byte[] body) {
         ByteReader in = new ByteReader(body);
         in.version("client response", VERSION);
-        int code = in.u8();
+        return readResponse(in, in.u8());
+    }
+
+    private static Response readResponse(ByteReader in, int code) {
         return switch (code) {
             case OPENED -> new Response.Opened(in.uuid());
             case EXECUTED -> new Response.Executed(in.uuid(), in.varint(), ResultCodec.read(in), in.arrays());
@@ -193,15 +197,36 @@ public final class ClientCodec {
             case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in), in.string());
             case UNREADABLE -> new Response.Unreadable(in.uuid(), in.varint(), in.sequences());
             case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
+            case ABRIDGED -> readAbridged(in);
             case WAKE -> new Response.Wake(in.string(), in.bool(), in.varint());
             case RESULTS -> new Response.Results(in.uuid(), in.varint(), in.list(in.varint(), ClientCodec::resultRun));
             default -> throw new IllegalArgumentException("unknown client response code " + code);
         };
     }
 
+    private static Response readAbridged(ByteReader in) {
+        int code = in.u8();
+        if (code != EXECUTED && code != PART) {
+            throw new IllegalArgumentException("client response code " + code + " cannot be abridged");
+        }
+        return new Response.Abridged(
+                (Response.OfElements) readResponse(in, code), in.varint(), in.longs(), in.varint(), in.varint());
+    }
+
     private static void write(ByteWriter out, Response response) {
         out.u8(VERSION);
-        if (response instanceof Response.Executed executed) {
+        writeResponse(out, response);
+    }
+
+    private static void writeResponse(ByteWriter out, Response response) {
+        if (response instanceof Response.Abridged abridged) {
+            out.u8(ABRIDGED);
+            writeResponse(out, abridged.response());
+            out.varint(abridged.queue());
+            out.longs(abridged.elements());
+            out.varint(abridged.index());
+            out.varint(abridged.checksum());
+        } else if (response instanceof Response.Executed executed) {
             writeHeader(out, EXECUTED, executed.session(), executed.sequence());
             ResultCodec.write(out, executed.result());
             out.arrays(executed.bodies());

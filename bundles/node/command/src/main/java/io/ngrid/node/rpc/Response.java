@@ -3,8 +3,10 @@ package io.ngrid.node.rpc;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
+import java.util.zip.CRC32C;
 
 /** The body of a CLIENT_RESPONSE, sent by the leader to a node's proxy. */
 public sealed interface Response {
@@ -16,7 +18,12 @@ public sealed interface Response {
      *
      * @param bodies the bodies of the elements in the result, in order, except those sent in earlier {@link Part}s
      */
-    record Executed(UUID session, long sequence, Result result, List<byte[]> bodies) implements Response {}
+    record Executed(UUID session, long sequence, Result result, List<byte[]> bodies) implements OfElements {
+        @Override
+        public Executed with(List<byte[]> others) {
+            return new Executed(session, sequence, result, others);
+        }
+    }
 
     /**
      * Consecutive operations were executed and are on W disks. Requires feature level 3.
@@ -32,7 +39,47 @@ public sealed interface Response {
      *
      * @param from the position of the first of these bodies in the result
      */
-    record Part(UUID session, long sequence, int from, List<byte[]> bodies) implements Response {}
+    record Part(UUID session, long sequence, int from, List<byte[]> bodies) implements OfElements {
+        @Override
+        public Part with(List<byte[]> others) {
+            return new Part(session, sequence, from, others);
+        }
+    }
+
+    /**
+     * An {@link Executed} or a {@link Part} whose bodies the receiver reads from its own replica [R9]. Only for a node that supports
+     * feature level 14.
+     *
+     * @param response the response, without bodies
+     * @param queue the creation index of the queue
+     * @param elements the sequences of the bodies, in order
+     * @param index a replica has the bodies once it has applied this index
+     * @param checksum the {@link #checksumOf checksum} of the leader's bodies
+     */
+    record Abridged(OfElements response, long queue, List<Long> elements, long index, long checksum)
+            implements Response {
+        /** The CRC32C of the bodies, each of which is preceded by its length. */
+        public static long checksumOf(List<byte[]> bodies) {
+            CRC32C checksum = new CRC32C();
+            ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+            for (byte[] body : bodies) {
+                checksum.update(length.putInt(0, body.length).array());
+                checksum.update(body);
+            }
+            return checksum.getValue();
+        }
+    }
+
+    /** A response that can carry the elements of a write's result. */
+    sealed interface OfElements extends Response {
+        UUID session();
+
+        long sequence();
+
+        List<byte[]> bodies();
+
+        OfElements with(List<byte[]> others);
+    }
 
     /** No reachable member can read these elements of a result. The proxy returns them, and then gets the others [D7]. Requires feature level 13. */
     record Unreadable(UUID session, long sequence, List<Long> elements) implements Response {}

@@ -139,7 +139,7 @@ class ClientCodecTest {
 
     private static Response response(Samples samples) {
         Response.RejectReason reason = samples.pick(Response.RejectReason.values());
-        return switch (samples.below(12)) {
+        return switch (samples.below(13)) {
             case 0 -> new Response.Opened(samples.uuid());
             case 1 ->
                 new Response.Executed(
@@ -159,6 +159,13 @@ class ClientCodecTest {
                                 () -> new Outcome.Part(1 + samples.below(9), new Outcome.Executed(samples.result()))));
             case 9 ->
                 new Response.Part(samples.uuid(), samples.sequence(), samples.below(100), samples.list(samples::bytes));
+            case 11 ->
+                new Response.Abridged(
+                        new Response.Executed(samples.uuid(), samples.sequence(), samples.result(), List.of()),
+                        samples.number(),
+                        samples.list(samples::sequence),
+                        samples.number(),
+                        samples.number());
             default -> new Response.Wake(samples.text(), samples.below(2) == 0, samples.number());
         };
     }

@@ -275,6 +275,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
             throw e;
         }
         tickIfDue(proxy, now);
+        next = Math.min(next, link.tick());
         for (int i = 0; i < MAX_LOCAL_ROUNDS && (i == 0 || link.hasLocalWork()); i++) {
             // The receive that an offer wakes on this node joins the offer's batch, and so its fsync [S5].
             for (int step = 0; step < WAKE_STEPS && (step == 0 || link.hasLocalWork()); step++) {

@@ -3,9 +3,11 @@ package io.ngrid.node.loop;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.FlowLimits;
+import io.ngrid.node.client.session.ReplicaBodies;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.metrics.NodeMeters;
@@ -22,6 +24,7 @@ import io.ngrid.spi.message.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -61,6 +64,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private final Connections connections;
     private final CompletionQueue completions;
     private final ClientProxy proxy;
+    private final ReplicaBodies replicaBodies;
     private final WriteBatcher batches;
     private Deque<Runnable> local = new ArrayDeque<>();
     private final Map<Member, Responses> responses = new LinkedHashMap<>();
@@ -79,6 +83,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         this.completions = new CompletionQueue(callback);
         this.batches = new WriteBatcher(limits, this::hasLevel, this::sendNow);
         this.proxy = new ClientProxy(node.newUuid(), start, limits, flow, this, node.now());
+        this.replicaBodies = new ReplicaBodies(new ReplicaHost());
     }
 
     ClientProxy proxy() {
@@ -109,6 +114,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
             unavailableReason = reason;
             batches.discard();
             requests.clear();
+            replicaBodies.clear();
             proxy.onLeaderChange(reachable, newEpoch, reason, now);
             outOfService = false;
         }
@@ -124,6 +130,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         responses.clear();
         batches.discard();
         requests.clear();
+        replicaBodies.clear();
         leader = null;
         epoch = -1; // the next update notifies the proxy
         proxy.recover(node.now());
@@ -200,7 +207,52 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     /** Delivers the leader's response to the local proxy. */
     void handleResponse(Response response) {
-        proxy.onResponse(response, node.now());
+        replicaBodies.onResponse(response);
+    }
+
+    /** Continues the responses that wait for this node's replica, and returns the time of the next tick. */
+    long tick() {
+        return replicaBodies.tick();
+    }
+
+    private final class ReplicaHost implements ReplicaBodies.Host {
+        @Override
+        public long now() {
+            return node.now();
+        }
+
+        @Override
+        public long appliedIndex() {
+            ReplicatedGroup group = node.group();
+            return group == null ? 0 : group.state().appliedIndex();
+        }
+
+        @Override
+        public void read(long queue, List<Long> elements, Consumer<List<byte[]>> done, Runnable failed) {
+            ReplicatedGroup group = node.group();
+            ElementReader reader = group == null ? null : group.trustedReader();
+            if (reader == null) {
+                failed.run();
+            } else {
+                // The store has marked a damaged file by then, so that it is repaired [D6].
+                reader.read(queue, elements, Long.MAX_VALUE, done, error -> failed.run());
+            }
+        }
+
+        @Override
+        public boolean awaits(UUID session, long sequence) {
+            return proxy.awaits(session, sequence);
+        }
+
+        @Override
+        public void deliver(Response response) {
+            proxy.onResponse(response, node.now());
+        }
+
+        @Override
+        public void resend(Response.Executed response) {
+            proxy.onBodiesMissing(response, node.now());
+        }
     }
 
     /** Sends the leader's response to a proxy. If the buffer is full, responses are sent later, in order. */
@@ -231,6 +283,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private static boolean hasData(Response response) {
         return response instanceof Response.Answered
                 || response instanceof Response.Part
+                || response instanceof Response.Abridged // it must not overtake the earlier parts of its result
                 || (response instanceof Response.Executed executed
                         && !executed.bodies().isEmpty());
     }

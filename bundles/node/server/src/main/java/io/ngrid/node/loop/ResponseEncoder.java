@@ -44,6 +44,8 @@ final class ResponseEncoder {
                     answered.read(), new Answer.Failed(Result.Reason.BAD_COMMAND, message), List.of());
         } else if (response instanceof Response.Executed executed) {
             return new Response.Settled(executed.session(), executed.sequence());
+        } else if (response instanceof Response.Abridged abridged) {
+            return failure(abridged.response(), problem);
         } else if (response instanceof Response.Part part) {
             return new Response.Settled(part.session(), part.sequence());
         } else if (response instanceof Response.Results results) { // a result of this size is alone in its response

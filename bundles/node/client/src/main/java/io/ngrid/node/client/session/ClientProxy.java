@@ -440,6 +440,19 @@ public final class ClientProxy {
         flush();
     }
 
+    /** Handles a result whose bodies this node's replica could not supply. The write is resent without a backoff [R9]. */
+    public void onBodiesMissing(Response.Executed response, long nowNanos) {
+        if (awaits(response.session(), response.sequence())) {
+            writes.resendTimer.scheduleSoon(nowNanos);
+        }
+        onResponse(response.with(List.of()), nowNanos);
+    }
+
+    /** Whether a write is still waiting for its result. */
+    public boolean awaits(UUID session, long sequence) {
+        return writes.inFlight(session, sequence) != null;
+    }
+
     private void onPart(PendingWrite write, Response.Part part) {
         write.returnable |= write.action instanceof QueueAction.Poll && out.hasLevel(FeatureLevel.RETURNED_POLLS);
         write.parts.add(part.from(), part.bodies());

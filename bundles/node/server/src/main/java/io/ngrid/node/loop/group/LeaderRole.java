@@ -10,6 +10,7 @@ import io.ngrid.node.loop.snapshot.SnapshotSender;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.Heartbeat;
@@ -153,6 +154,18 @@ final class LeaderRole implements LeaderRequests.Log {
     @Override
     public boolean isKnownTo(Member follower, long index) {
         return replication.core.isKnownTo(follower, index);
+    }
+
+    @Override
+    public long replicaIndex(Member node) {
+        return context.host().supports(node.node(), FeatureLevel.REPLICA_BODIES)
+                ? replication.core.sentIndexOf(node)
+                : 0;
+    }
+
+    @Override
+    public void announceCommit(Member node, long index) {
+        replication.handle(new ReplicationEvent.CommitAwaited(node, index));
     }
 
     @Override

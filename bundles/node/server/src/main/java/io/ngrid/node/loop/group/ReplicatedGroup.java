@@ -509,6 +509,11 @@ public final class ReplicatedGroup {
         return applier.state();
     }
 
+    /** The reader of this node's own bodies; null if its state may be wrong, and so must not produce results [R6]. */
+    public @Nullable ElementReader trustedReader() {
+        return closed || state.degraded || agreement.division().isPresent() ? null : reader;
+    }
+
     public long epoch() {
         return state.epoch;
     }

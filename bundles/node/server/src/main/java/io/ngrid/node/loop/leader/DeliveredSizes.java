@@ -8,7 +8,7 @@ final class DeliveredSizes {
     static final int UNKNOWN = -1;
     private static final int SLOTS = 1 << 14;
 
-    /** Creation index, sequence and size of each slot. Allocated on first use, since followers need none. */
+    /** Creation index, sequence and size of each slot. Allocated on first use, since a node may never read a body. */
     private long[] slots = {};
 
     void record(long queue, long sequence, int size) {

@@ -43,7 +43,7 @@ public final class ElementReader {
     private final ReadAhead readAhead;
     private final DeliveredSizes sizes = new DeliveredSizes();
 
-    /** Reads that failed in a shortage [D3]. {@link ResponseSender} bounds their number. Event loop only. */
+    /** Reads that failed in a shortage [D3]. {@link ResponseSender} and {@link BodyOmission} bound their number. Event loop only. */
     private final List<Runnable> deferred = new ArrayList<>();
 
     private @Nullable String shortage;
@@ -67,7 +67,7 @@ public final class ElementReader {
      * @param done receives the bodies, on the event loop
      * @param failed receives the error, on the event loop, after the loop has seen any state that released the bodies
      */
-    void read(
+    public void read(
             long queue,
             List<Long> sequences,
             long maxBytes,

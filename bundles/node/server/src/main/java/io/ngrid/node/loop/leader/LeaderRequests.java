@@ -66,6 +66,12 @@ public final class LeaderRequests {
         /** Whether a follower knows that an entry may be acknowledged, and so completes its own calls [R5]. */
         boolean isKnownTo(Member follower, long index);
 
+        /** The index up to which a node has the log when it gets the next response; 0 if it must get all bodies [R9]. */
+        long replicaIndex(Member node);
+
+        /** Tells a node that an entry is committed, unless it knows that already. */
+        void announceCommit(Member node, long index);
+
         /** Reports that most writes now come from another node. */
         void busiestNodeChanged(Member node);
     }
@@ -101,6 +107,7 @@ public final class LeaderRequests {
     private final LinearizableReads reads;
     private final LeaderSessions sessions;
     private final WakeScheduler wakes;
+    private final BodyOmission omission;
     private final ResponseSender responses;
 
     /** Requests are served only after the no-op of this epoch has been applied [R2]. */
@@ -131,7 +138,10 @@ public final class LeaderRequests {
         this.state = initialState;
         this.log = log;
         this.out = out;
-        responses = new ResponseSender(limits, out, bodies, repair, new ResponseSender.ResultRetention() {
+        omission = new BodyOmission(limits, log::replicaIndex, initialState);
+        ResponseSender.Abridger abridger = (to, response, queue, elements) ->
+                omission.abridge(to, response, queue, elements, state, lastTickNanos);
+        responses = new ResponseSender(limits, out, bodies, repair, abridger, new ResponseSender.ResultRetention() {
             @Override
             public boolean isAwaited(UUID session, long sequence) {
                 return !ended && state.hasResultWithElements(session, sequence);
@@ -189,6 +199,9 @@ public final class LeaderRequests {
                 reads.tryServe(pending, state);
             }
         } else {
+            if (request instanceof Request.Write write) {
+                omission.onWrite(from, write, state, now);
+            }
             propose(from, request);
         }
     }
@@ -261,6 +274,7 @@ public final class LeaderRequests {
             }
         }
         gate.onAppended();
+        omission.announceCommits(log::announceCommit);
     }
 
     private void releaseGate() {
@@ -273,6 +287,7 @@ public final class LeaderRequests {
 
     /** Called with each newly applied state, and the outcomes of the commands that led to it. */
     public void applied(GridState newState, List<Applier.AppliedCommand> outcomes, ChangedNames names, long now) {
+        omission.applied(state, newState, names);
         state = newState;
         writes.applied(newState);
         names.queues().forEach(wakes::queueChanged);
@@ -368,6 +383,7 @@ public final class LeaderRequests {
         reads.disconnected(member);
         wakes.disconnected(member);
         responses.disconnected(member);
+        omission.disconnected(member);
     }
 
     /** Sends deferred responses, and expires sessions, held writes, reads and wakes. Must be called periodically. */

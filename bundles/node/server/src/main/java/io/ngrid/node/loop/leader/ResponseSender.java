@@ -47,10 +47,17 @@ final class ResponseSender {
         }
     }
 
+    /** Omits the bodies that a node has in its replica [R9]. */
+    @FunctionalInterface
+    interface Abridger {
+        Response abridge(Member to, Response.OfElements response, long queue, List<Long> elements);
+    }
+
     private final SizeLimits limits;
     private final LeaderRequests.Out out;
     private final ElementReader bodies;
     private final BodyRepair repair;
+    private final Abridger abridger;
     private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
 
@@ -59,7 +66,9 @@ final class ResponseSender {
             LeaderRequests.Out out,
             ElementReader bodies,
             BodyRepair repair,
+            Abridger abridger,
             ResultRetention retention) {
+        this.abridger = abridger;
         this.repair = repair;
         this.limits = limits;
         this.out = out;
@@ -155,13 +164,16 @@ final class ResponseSender {
                 rest,
                 limits.partBytes(),
                 found -> {
+                    List<Long> elements = rest.subList(0, found.size());
                     if (found.size() < rest.size()) {
                         int next = from + found.size();
+                        Response.Part part = new Response.Part(session, sequence, from, found);
                         queue.respond(
-                                new Response.Part(session, sequence, from, found),
+                                abridger.abridge(queue.to, part, result.elementQueue(), elements),
                                 () -> queue.add(same -> sendPart(same, session, sequence, result, next)));
                     } else {
-                        queue.respond(new Response.Executed(session, sequence, result, found), () -> {});
+                        Response.Executed last = new Response.Executed(session, sequence, result, found);
+                        queue.respond(abridger.abridge(queue.to, last, result.elementQueue(), elements), () -> {});
                     }
                 },
                 e -> {

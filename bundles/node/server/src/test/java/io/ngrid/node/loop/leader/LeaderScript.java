@@ -251,6 +251,14 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     }
 
     @Override
+    public long replicaIndex(Member node) {
+        return 0;
+    }
+
+    @Override
+    public void announceCommit(Member node, long index) {}
+
+    @Override
     public boolean isKnownTo(Member follower, long index) {
         return index <= followerKnownIndex;
     }

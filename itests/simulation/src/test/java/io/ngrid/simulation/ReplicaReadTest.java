@@ -1,0 +1,304 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.testkit.MemoryDisk;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** [R9] A follower's consumer gets its bodies from its own replica, and from the leader if that fails. */
+class ReplicaReadTest {
+    private static final long SECOND = SimulatedCluster.SECOND;
+    private static final long TIMEOUT = 20 * SECOND;
+    private static final int SIZE = 64 << 10;
+    private static final int COUNT = 40;
+
+    private final SimulatedCluster cluster =
+            new SimulatedCluster(3, 0, 7, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
+    private final SimulatedNode follower = cluster.add(new SimulatedNode.Machine(), 50_000, 100_000);
+    private final SimulatedNode other = cluster.add(new SimulatedNode.Machine(), 50_000, 100_000);
+    private final SimulatedNode leader = cluster.add(new SimulatedNode.Machine(), 50_000, 100_000);
+
+    private Predicate<Message> dropped = message -> false;
+    private long responseBytes;
+    private int abridged;
+    private int resends;
+    private long offered;
+    private long consumed;
+
+    private void start() {
+        cluster.startAll();
+        cluster.time().runUntil(leader::isLeader, TIMEOUT);
+        write(follower, new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")));
+        cluster.time().runFor(SECOND);
+        cluster.network().dropped = message -> {
+            count(message);
+            return dropped.test(message);
+        };
+    }
+
+    private void count(Message message) {
+        if (message instanceof ClientResponse response) {
+            responseBytes += response.body().length;
+            for (Response each : ClientCodec.decodeResponses(response.body())) {
+                abridged += each instanceof Response.Abridged ? 1 : 0;
+            }
+        } else if (message instanceof ClientRequest request) {
+            for (Request each : ClientCodec.decodeRequests(request.body())) {
+                resends += each instanceof Request.Write write && write.resent() ? 1 : 0;
+            }
+        }
+    }
+
+    private GridClient.WriteResult write(SimulatedNode node, Action action) {
+        return cluster.await(node.client().write(action, TIMEOUT));
+    }
+
+    private void offer(int count, int size) {
+        for (int i = 0; i < count; i++) {
+            write(leader, new QueueAction.Offer("orders", List.of(Values.encode(++offered, size))));
+        }
+    }
+
+    private void poll(int max) {
+        check(write(follower, new QueueAction.Poll("orders", max)), max);
+    }
+
+    private void check(GridClient.WriteResult result, int count) {
+        assertThat(result.bodies()).hasSize(count);
+        result.bodies().forEach(body -> assertThat(Values.decode(body)).isEqualTo(++consumed));
+    }
+
+    /** A batch of all elements has several parts. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, COUNT})
+    void leaderSendsNoPolledBodies(int batch) {
+        start();
+        offer(COUNT, SIZE);
+        for (int i = 0; i < COUNT / batch; i++) {
+            poll(batch);
+        }
+
+        assertThat(responseBytes).isLessThan(SIZE / 10);
+        assertThat(resends).isZero();
+    }
+
+    @Test
+    void leaderSendsNoBodiesToAWaitingConsumer() {
+        start();
+        for (int i = 0; i < COUNT; i++) {
+            CompletableFuture<GridClient.WriteResult> receive = follower.client()
+                    .receiveWaiting(new DeliveryAction.Receive("orders", 1, 100 * SECOND), TIMEOUT, TIMEOUT);
+            cluster.time().runFor(SECOND / 100);
+            offer(1, SIZE);
+            check(cluster.await(receive), 1);
+        }
+
+        assertThat(responseBytes).isLessThan(COUNT * SIZE / 10);
+        assertThat(resends).isZero();
+    }
+
+    /** Without an announcement, the follower would learn of the offer's commit only 2 ms later [R4]. */
+    @Test
+    @Tag("slow")
+    void localReadDoesNotWaitForTheNextEntry() {
+        start();
+        cluster.nodes().forEach(node -> node.machine().setFsyncLatency(100_000));
+        for (int i = 0; i < COUNT; i++) {
+            SimulatedNode consumer = i % 2 == 0 ? follower : other;
+            CompletableFuture<GridClient.WriteResult> receive = consumer.client()
+                    .receiveWaiting(new DeliveryAction.Receive("orders", 1, 100 * SECOND), TIMEOUT, TIMEOUT);
+            cluster.time().runFor(SECOND / 100);
+            long start = cluster.time().now();
+            offer(1, SIZE);
+            check(cluster.await(receive), 1);
+            assertThat(cluster.time().now() - start).isLessThan(SECOND / 500);
+        }
+        assertThat(abridged).isEqualTo(COUNT);
+    }
+
+    @Test
+    void smallResultsKeepTheirBodies() {
+        start();
+        offer(COUNT, 100);
+        cluster.time().runFor(SECOND);
+        poll(1);
+
+        assertThat(abridged).isZero();
+    }
+
+    @Test
+    void olderReleaseGetsItsBodies() {
+        follower.version(FeatureLevel.REPLICA_BODIES - 1);
+        start();
+        offer(2, SIZE);
+        poll(1);
+
+        assertThat(abridged).isZero();
+    }
+
+    @Test
+    void largeAtomicStepWorksBesideAnOlderRelease() {
+        other.version(FeatureLevel.SHARED_WRITES - 1);
+        start();
+        Action offer = new QueueAction.Offer("orders", List.of(Values.encode(1, SIZE)));
+
+        assertThat(write(follower, new CompositeAction.Atomically(List.of(), List.of(offer)))
+                        .result())
+                .isInstanceOf(Result.Step.class);
+        poll(1);
+    }
+
+    /** Without its acknowledgements, the leader stops sending entries to the follower. */
+    @Test
+    void replicaThatIsBehindCausesNoFallback() {
+        start();
+        var storage = Objects.requireNonNull(cluster.configuration().voter(follower.id()))
+                .storage();
+        dropped = message ->
+                message instanceof ReplicationAck ack && ack.storage().equals(storage);
+        offer(COUNT, SIZE);
+        for (int i = 0; i < COUNT; i++) {
+            poll(1);
+        }
+
+        assertThat(responseBytes).isGreaterThan(COUNT * SIZE / 2);
+        assertThat(resends).isZero();
+    }
+
+    /** The damage cannot be repaired, because no peer gets the requests for bodies. */
+    @Test
+    void replicaThatKeepsFailingIsTriedRarelyAndThenAgain() {
+        start();
+        offer(COUNT, SIZE);
+        awaitFiles();
+        follower.disk().files().stream().filter(ReplicaReadTest::hasBodies).forEach(this::damageBodies);
+        dropped = message -> message instanceof BodyRequest;
+        for (int i = 0; i < COUNT; i++) {
+            poll(1);
+        }
+        assertThat(resends).isBetween(1, COUNT / 8);
+
+        cluster.time().runFor(30 * SECOND);
+        offer(2, SIZE);
+        int before = abridged;
+        poll(1);
+        assertThat(abridged).isEqualTo(before + 1);
+    }
+
+    @Test
+    void damagedReplicaFallsBackAndIsRepaired() {
+        start();
+        offer(COUNT, SIZE);
+        awaitFiles();
+        follower.disk().files().stream().filter(ReplicaReadTest::hasBodies).forEach(this::damageBodies);
+
+        long start = cluster.time().now();
+        poll(1);
+        assertThat(cluster.time().now() - start).as("less than a backoff").isLessThan(SECOND / 50);
+        assertThat(resends).isOne();
+
+        cluster.time().runUntil(() -> follower.integrity().repairedElements() > 0, TIMEOUT);
+        assertThat(follower.is(NodeState.FOLLOWER)).isTrue();
+        poll(COUNT - 1);
+    }
+
+    /** The answer to the resend comes after the pause that the resend has started. */
+    @Test
+    void callFallsBackOnlyOnce() {
+        start();
+        offer(COUNT, SIZE);
+        awaitFiles();
+        follower.disk().files().stream().filter(ReplicaReadTest::hasBodies).forEach(this::damageBodies);
+        dropped = message -> message instanceof BodyRequest;
+        cluster.nodes().forEach(node -> node.machine().setFsyncLatency(SECOND / 5));
+
+        poll(1);
+
+        assertThat(resends).isOne();
+    }
+
+    /** [R6] A degraded node cannot resend either, so the call ends as it would with a broken connection. */
+    @Test
+    void degradedReplicaIsNotRead() {
+        start();
+        offer(2, SIZE);
+        cluster.time().runFor(SECOND);
+        leader.machine().setFsyncLatency(SECOND / 100);
+        follower.diskFault(true);
+        follower.disk().failForce(path -> path.contains("/log/"), 1);
+
+        CompletableFuture<?> poll = follower.client().write(new QueueAction.Poll("orders", 1), SECOND);
+        cluster.time().runUntil(poll::isDone, TIMEOUT);
+
+        assertThat(abridged).isOne();
+        assertThat(poll).isCompletedExceptionally();
+    }
+
+    /** Waits until the follower has the bodies only on its disk. */
+    private void awaitFiles() {
+        long index = cluster.monitor().logs.committedIndex();
+        while (Objects.requireNonNull(follower.status()).applied().checkpointIndex() < index) {
+            write(leader, new CatalogAction.CreateQueue(QueueSettings.of("filler", "bytes")));
+            write(leader, new QueueAction.Offer("filler", List.of(new byte[SIZE])));
+            cluster.time().runFor(SECOND);
+        }
+        cluster.time().runFor(SECOND);
+    }
+
+    private static boolean hasBodies(String path) {
+        return path.contains("/queues/");
+    }
+
+    private void damageBodies(String path) {
+        cluster.hasDamagedElements = true;
+        MemoryDisk disk = follower.disk();
+        String content = new String(disk.content(path), StandardCharsets.ISO_8859_1);
+        for (long value = 1; value <= offered; value++) {
+            int offset = content.indexOf(new String(Values.encode(value, 0), StandardCharsets.ISO_8859_1));
+            if (offset >= 0) {
+                disk.flipBit(path, offset, 6);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void ordinarySeedsReadFromReplicas() {
+        AtomicInteger responses = new AtomicInteger();
+        LongStream.rangeClosed(1, 10)
+                .takeWhile(seed -> responses.get() < 10)
+                .forEach(seed -> Simulation.run(
+                        seed, Options.any(), line -> responses.addAndGet(line.contains("Abridged[") ? 1 : 0)));
+
+        assertThat(responses).hasValueGreaterThanOrEqualTo(10);
+    }
+}
