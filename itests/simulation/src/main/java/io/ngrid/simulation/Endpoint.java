@@ -163,7 +163,7 @@ final class Endpoint implements Transport {
         }
         network.observer.sent(asPeer().member(), to, message);
         network.fetchDelayer.sent(node(), to, message);
-        return network.dropped.test(message) || end.send(message, lanes.now());
+        return network.dropped.test(message) || end.send(network.altered.apply(node(), message), lanes.now());
     }
 
     @Override

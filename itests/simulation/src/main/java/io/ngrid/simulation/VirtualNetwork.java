@@ -11,6 +11,7 @@ import io.ngrid.spi.transport.TransportOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,9 @@ final class VirtualNetwork {
 
     /** The messages that a scenario withholds from all receivers. */
     Predicate<Message> dropped = message -> false;
+
+    /** Replaces the messages of a sender, for a scenario that needs a fault which the nodes cannot produce. */
+    BiFunction<NodeId, Message, Message> altered = (from, message) -> message;
 
     /** The unit in which a link with limited bandwidth transmits messages. */
     int segmentBytes = 8 << 10;

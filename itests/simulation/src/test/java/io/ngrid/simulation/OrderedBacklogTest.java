@@ -16,6 +16,7 @@ import io.ngrid.testkit.Loss;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,31 @@ class OrderedBacklogTest {
                     .as("elements of %s", node)
                     .isGreaterThan(COUNT / 5);
         }
+    }
+
+    /** A receive that left the wait list would fail after its timeout, although its caller is willing to wait for longer. */
+    @Test
+    void acknowledgementWithoutALeaderLeavesTheReceiveWaiting() {
+        fill();
+        SimulatedNode node = cluster.node(1);
+        DeliveryAction.Receive receive = new DeliveryAction.Receive(QUEUE, 1, 100 * SECOND, false);
+        Result.Received first = (Result.Received)
+                cluster.await(node.client().write(receive, SECOND)).result();
+        CompletableFuture<?> next = node.client().receiveWaiting(receive, 60 * SECOND, SECOND);
+        cluster.time().runFor(SECOND);
+        cluster.node(2).crash(Loss.NONE);
+        cluster.node(3).crash(Loss.NONE);
+        cluster.time().runFor(5 * SECOND);
+
+        acknowledge(
+                node, new DeliveryRef(QUEUE, first.queue(), first.sequences().get(0), first.receipt()));
+        cluster.time().runFor(5 * SECOND);
+        assertThat(next).isNotDone();
+
+        cluster.node(2).start();
+        cluster.node(3).start();
+        cluster.time().runUntil(next::isDone, 20 * SECOND);
+        assertThat(next).isCompleted();
     }
 
     @Test

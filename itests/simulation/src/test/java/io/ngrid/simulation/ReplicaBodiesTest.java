@@ -32,6 +32,7 @@ class ReplicaBodiesTest implements ReplicaBodies.Host {
     private final Set<Long> settled = new HashSet<>();
     private long applied = INDEX;
     private long now;
+    private boolean connected = true;
 
     @Override
     public long now() {
@@ -62,6 +63,11 @@ class ReplicaBodiesTest implements ReplicaBodies.Host {
     @Override
     public void resend(Response.Executed response) {
         events.add("resend " + response.sequence());
+    }
+
+    @Override
+    public boolean requestRepeat(UUID session, long sequence) {
+        return connected && events.add("repeat " + sequence);
     }
 
     private static Response.Executed result(long sequence, long queue) {
@@ -169,7 +175,35 @@ class ReplicaBodiesTest implements ReplicaBodies.Host {
     }
 
     @Test
-    void readOfAFormerConnectionIsIgnored() {
+    void repetitionIsRequestedOnceOnEachConnection() {
+        receiveAbridged(result(1, QUEUE));
+        reads.remove().failed.run();
+        replica.requestRepeats();
+        replica.requestRepeats();
+        connected = false;
+        replica.onRepeatsLost();
+        replica.requestRepeats();
+        connected = true;
+        replica.requestRepeats();
+        replica.onResponse(result(1, QUEUE));
+        replica.onRepeatsLost();
+        replica.requestRepeats();
+
+        assertThat(events).containsExactly("resend 1", "repeat 1", "repeat 1", "result 1");
+    }
+
+    @Test
+    void newAttemptReplacesOneThatHasLostAPart() {
+        receiveAbridged(new Response.Part(SESSION, 1, 0, BODIES));
+        reads.remove().failed.run();
+        replica.onResponse(new Response.Part(SESSION, 1, 0, BODIES));
+        replica.onResponse(result(1, QUEUE));
+
+        assertThat(events).containsExactly("part 1", "result 1");
+    }
+
+    @Test
+    void readOfADiscardedResponseIsIgnored() {
         receiveAbridged(result(1, QUEUE));
         replica.clear();
         reads.remove().done.accept(BODIES);

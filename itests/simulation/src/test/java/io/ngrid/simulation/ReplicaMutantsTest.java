@@ -13,13 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A test fails without each rule of [R9], and if a write is shared below its feature level. */
+/** A test fails without each rule of [R9], if a write is shared below its feature level, and if consumers do not take turns [S5]. */
 class ReplicaMutantsTest {
     private static final String BODIES = "node/client/src/main/java/io/ngrid/node/client/session/ReplicaBodies.java";
     private static final String LOOP = "node/server/src/main/java/io/ngrid/node/loop/";
     private static final String OMISSION = LOOP + "leader/BodyOmission.java";
     private static final String ORDER = ReplicaBodiesTest.class.getName() + "#";
     private static final String READ = ReplicaReadTest.class.getName() + "#";
+    private static final String EVENTS =
+            READ + "pollCompletesAlthoughItsReplicaFails(" + ReplicaReadTest.Event.class.getName() + ")";
+    private static final String TURNS = OrderedBacklogTest.class.getName() + "#nodesTakeTurns(long)";
 
     private static final List<MutationCase> CASES = List.of(
             new MutationCase(
@@ -67,12 +70,44 @@ class ReplicaMutantsTest {
                     ORDER + "laggingReplicaFallsBack"),
             new MutationCase(
                     Mutant.of(
-                            "234",
+                            "234a",
                             "a distrusted replica is read",
                             LOOP + "group/ReplicatedGroup.java",
                             "? null : reader;",
                             "? reader : reader;"),
                     READ + "degradedReplicaIsNotRead"),
+            new MutationCase(
+                    Mutant.of(
+                            "234b",
+                            "a node without a leader does not ask for its bodies",
+                            LOOP + "ProxyLink.java",
+                            "replicaBodies.requestRepeats();",
+                            ""),
+                    READ + "degradedReplicaIsNotRead"),
+            new MutationCase(
+                    Mutant.of(
+                            "234c",
+                            "the loss of the leader discards the responses that have arrived",
+                            LOOP + "ProxyLink.java",
+                            "unavailableReason = reason;",
+                            "unavailableReason = reason; replicaBodies.clear();"),
+                    EVENTS),
+            new MutationCase(
+                    Mutant.of(
+                            "234d",
+                            "a removed node does not get the bodies of its last poll",
+                            LOOP + "group/ReplicatedGroup.java",
+                            "request instanceof Request.Repeat ||",
+                            ""),
+                    EVENTS),
+            new MutationCase(
+                    Mutant.of(
+                            "234e",
+                            "a divided leader withholds the bodies of a result that it has sent",
+                            LOOP + "leader/LeaderRequests.java",
+                            "request instanceof Request.Repeat repeat",
+                            "suspension == null && request instanceof Request.Repeat repeat"),
+                    EVENTS),
             new MutationCase(
                     Mutant.of(
                             "235",
@@ -120,7 +155,23 @@ class ReplicaMutantsTest {
                             "node/command/src/main/java/io/ngrid/node/rpc/WriteBatcher.java",
                             "FeatureLevel.SHARED_WRITES",
                             "FeatureLevel.SHARED_BATCHES"),
-                    READ + "largeAtomicStepWorksBesideAnOlderRelease"));
+                    READ + "largeAtomicStepWorksBesideAnOlderRelease"),
+            new MutationCase(
+                    Mutant.of(
+                            "240",
+                            "every receive of an ordered backlog follows its acknowledgement",
+                            "node/state/src/main/java/io/ngrid/node/state/ExpectedElements.java",
+                            "id.receipt() % RECEIPTS_PER_TURN == 0",
+                            "false"),
+                    TURNS),
+            new MutationCase(
+                    Mutant.of(
+                            "241",
+                            "a strict queue wakes several nodes at once",
+                            LOOP + "leader/WakeScheduler.java",
+                            "isExclusive(state) ?",
+                            "false ?"),
+                    TURNS));
 
     static List<MutationCase> selected() {
         return MutationCase.selected(CASES);

@@ -2,6 +2,7 @@ package io.ngrid.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
@@ -15,11 +16,14 @@ import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.StateHash;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,11 +31,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** [R9] A follower's consumer gets its bodies from its own replica, and from the leader if that fails. */
@@ -53,6 +59,7 @@ class ReplicaReadTest {
     private int resends;
     private long offered;
     private long consumed;
+    private long comparedIndex;
 
     private void start() {
         cluster.startAll();
@@ -246,21 +253,148 @@ class ReplicaReadTest {
         assertThat(resends).isOne();
     }
 
-    /** [R6] A degraded node cannot resend either, so the call ends as it would with a broken connection. */
+    /** [R6] The responses contain the body, so it has not come from the replica. */
     @Test
     void degradedReplicaIsNotRead() {
+        pollWhileDegrading();
+
+        assertThat(abridged).isOne();
+        assertThat(responseBytes).isBetween((long) SIZE, SIZE * 11L / 10);
+    }
+
+    @Test
+    void lateResponseCompletesThePollOfAnOlderDegradedRelease() {
+        follower.version(FeatureLevel.REPLICA_BODIES - 1);
+        pollWhileDegrading();
+
+        assertThat(abridged).isZero();
+    }
+
+    private void pollWhileDegrading() {
         start();
         offer(2, SIZE);
         cluster.time().runFor(SECOND);
         leader.machine().setFsyncLatency(SECOND / 100);
+        failNextFsync();
+
+        poll(1);
+
+        assertThat(follower.is(NodeState.DEGRADED)).isTrue();
+    }
+
+    private void failNextFsync() {
         follower.diskFault(true);
         follower.disk().failForce(path -> path.contains("/log/"), 1);
+    }
 
-        CompletableFuture<?> poll = follower.client().write(new QueueAction.Poll("orders", 1), SECOND);
-        cluster.time().runUntil(poll::isDone, TIMEOUT);
+    /** What happens while the response to a poll is on its way. */
+    enum Event {
+        DEGRADATION,
+        DEGRADATION_WITHOUT_QUORUM,
+        REMOVAL,
+        CLOSE,
+        TRANSFER,
+        DIVISION
+    }
 
-        assertThat(abridged).isOne();
-        assertThat(poll).isCompletedExceptionally();
+    /** The batch has several parts. */
+    @ParameterizedTest
+    @EnumSource
+    void pollCompletesAlthoughItsReplicaFails(Event event) {
+        pollDuring(event);
+
+        assertThat(abridged).isPositive();
+    }
+
+    /** The same events do not affect a response that has its bodies. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void pollOfAnOlderReleaseCompletes(Event event) {
+        follower.version(FeatureLevel.REPLICA_BODIES - 1);
+        pollDuring(event);
+
+        assertThat(abridged).isZero();
+    }
+
+    private void pollDuring(Event event) {
+        start();
+        offer(COUNT, SIZE);
+        awaitFiles();
+        follower.disk().files().stream().filter(ReplicaReadTest::hasBodies).forEach(this::damageBodies);
+        dropped = message -> message instanceof BodyRequest;
+        Link link = cluster.network().link(leader.id(), follower.id());
+        link.minDelayNanos = 2 * SECOND / 5;
+        link.maxDelayNanos = link.minDelayNanos;
+        long before = responseBytes;
+
+        CompletableFuture<GridClient.WriteResult> poll =
+                follower.client().write(new QueueAction.Poll("orders", 10), 5 * SECOND);
+        cluster.time().runUntil(() -> responseBytes > before, TIMEOUT);
+        cluster.time().runFor(SECOND / 50);
+        BooleanSupplier happened = cause(event);
+
+        check(cluster.await(poll), 10);
+        cluster.time().runUntil(happened, TIMEOUT);
+    }
+
+    /** Returns whether the event has taken effect. */
+    private BooleanSupplier cause(Event event) {
+        return switch (event) {
+            case DEGRADATION, DEGRADATION_WITHOUT_QUORUM -> {
+                failNextFsync();
+                if (event == Event.DEGRADATION_WITHOUT_QUORUM) {
+                    other.crash(Loss.NONE);
+                }
+                yield () -> follower.is(NodeState.DEGRADED);
+            }
+            case REMOVAL -> {
+                var unused = leader.change(operations -> operations.remove(follower.id()));
+                yield () -> follower.is(NodeState.REFUSED);
+            }
+            case CLOSE -> {
+                follower.retire();
+                yield follower::isRetired;
+            }
+            case TRANSFER -> {
+                var unused = leader.change(
+                        operations -> operations.transferLeadership(other.id()).thenApply(String::valueOf));
+                yield other::isLeader;
+            }
+            case DIVISION -> {
+                cluster.nodes()
+                        .forEach(node -> node.diskFault(true)); // the simulator expects no other cause of DEGRADED
+                cluster.network().altered = this::withHashOfItsOwn;
+                yield () -> cluster.nodes().stream().allMatch(node -> node.is(NodeState.DEGRADED));
+            }
+        };
+    }
+
+    /** All nodes report the leader's index, so that the leader does not wait for the slow follower's hash. */
+    private Message withHashOfItsOwn(NodeId from, Message message) {
+        if (message instanceof Heartbeat beat) {
+            comparedIndex = Math.max(comparedIndex, beat.state().index());
+        }
+        return message instanceof Heartbeat beat
+                ? new Heartbeat(
+                        beat.epoch(),
+                        beat.leader(),
+                        beat.last(),
+                        beat.commitIndex(),
+                        beat.releaseIndex(),
+                        beat.reachable(),
+                        beat.lostLeader(),
+                        beat.forfeits(),
+                        beat.healthy(),
+                        beat.full(),
+                        beat.round(),
+                        beat.echoRound(),
+                        beat.echoEpoch(),
+                        beat.replyRequested(),
+                        new StateHash(comparedIndex, from.value().hashCode()),
+                        beat.refusesWrites(),
+                        beat.queuesMemoryMax())
+                : message;
     }
 
     /** Waits until the follower has the bodies only on its disk. */

@@ -171,7 +171,8 @@ public final class ClientProxy {
                 if (renews && connection.canSend()) {
                     completer.renewalDelay.onSubmitted(write);
                 }
-                PendingWrite follower = ackFollowers.followerOf(write);
+                // In an outage, the receive would time out although its wait has not ended.
+                PendingWrite follower = isServed() ? ackFollowers.followerOf(write) : null;
                 if (follower != null) {
                     retry(follower, 0);
                 }
@@ -271,8 +272,13 @@ public final class ClientProxy {
         publishBacklogLimit();
     }
 
+    /** Whether a write can complete now, as far as this node knows. */
+    public boolean isServed() {
+        return connection.canSend() && hasQuorum;
+    }
+
     private void publishBacklogLimit() {
-        completer.backlog.publish(connection.canSend() && hasQuorum);
+        completer.backlog.publish(isServed());
     }
 
     /**

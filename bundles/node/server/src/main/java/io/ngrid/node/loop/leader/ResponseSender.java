@@ -141,7 +141,7 @@ final class ResponseSender {
         }
     }
 
-    private void sendExecuted(Member to, UUID session, long sequence, Result result) {
+    void sendExecuted(Member to, UUID session, long sequence, Result result) {
         if (hasBodies(result)) {
             enqueue(to, queue -> sendPart(queue, session, sequence, result, 0));
         } else {
