@@ -85,7 +85,11 @@ final class CatchUpThrottle {
         } else if (state == State.MEASURING && isMeasured(nowNanos)) {
             measuredNanos = nowNanos - startNanos;
             ackIntervalNanos = measuredNanos / acks;
-            boolean behind = backlogBytes > ackedBytes / 4;
+            // A disk that writes a whole window at once makes the measurement long, so the backlog is also compared
+            // with a fixed time.
+            boolean behind = backlogBytes > ackedBytes / 4
+                    || (backlogBytes > largestAckBytes
+                            && (double) backlogBytes / ackedBytes * measuredNanos >= minMeasuredNanos());
             // If the quorum is often idle, this voter is slower than the others, and its bound must absorb bursts.
             boolean saturated = idleNanos <= measuredNanos / 4;
             if (behind
