@@ -204,8 +204,7 @@ final class LoadSimulation {
         long committedBefore = commitIndex();
         long lagBefore = largestLag();
         long completed = measure(phase);
-        // The saturation itself can leave a voter behind, whose catch-up then takes up to a third of the capacity [R7].
-        boolean caughtUp = lagBefore - largestLag() > (commitIndex() - committedBefore) / 8;
+        double share = shareOfWrites(commitIndex() - committedBefore, lagBefore - largestLag());
         unknown = sum(caller -> caller.unknown) - unknown;
         // On a saturated port or disk, the highest healthy ID can take long to catch up for its handback after the
         // fault [E6].
@@ -217,7 +216,7 @@ final class LoadSimulation {
                 epoch() == epoch + handbacks || transferred,
                 "[E8]",
                 "the load has caused " + (epoch() - epoch) + " epochs " + phase);
-        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control * (caughtUp ? 2.0 / 3 : 1);
+        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control * share;
         require(
                 completed >= expected,
                 "[R8]",
@@ -227,6 +226,14 @@ final class LoadSimulation {
             require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
         }
         return completed;
+    }
+
+    /** The saturation itself can leave a voter behind. Its catch-up then takes a part of the capacity, and a full one takes a third [R7]. */
+    private static double shareOfWrites(long committed, long caughtUp) {
+        if (caughtUp <= 0) {
+            return 1;
+        }
+        return caughtUp > committed / 8 ? 2.0 / 3 : (double) committed / (committed + caughtUp);
     }
 
     private long commitIndex() {
