@@ -325,10 +325,12 @@ class WorkersTest {
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
         assertThat(delivery.hasBacklog()).isFalse();
-        queue.offer("2");
-        assertThat(delivery.hasBacklog()).isTrue();
         set(DeliverySettings.UNSET.withStrict(true));
         assertThat(delivery.hasBacklog()).isFalse();
+        queue.offer("2");
+        assertThat(delivery.hasBacklog()).as("after its acknowledgement").isTrue();
+        set(DeliverySettings.UNSET.withStrict(false));
+        assertThat(delivery.hasBacklog()).isTrue();
     }
 
     @Test
