@@ -263,7 +263,7 @@ final class HoldingApplication {
         }
     }
 
-    /** @param onEnd is told whether the put may have been executed */
+    /** @param onEnd receives whether the put may have been executed */
     private void send(Handle handle, Put put, Consumer<Boolean> onEnd) {
         require(handle, !handle.closed, "writes after it was closed");
         require(handle, handle.phase != Phase.LOST, "writes after it has given up");

@@ -164,7 +164,7 @@ public final class EntryState<O extends EntryState.Owner> {
         return now - renewedAt;
     }
 
-    /** What the application is told, as of the last {@link #check}. */
+    /** Whether the entry counts as held for the application, as of the last {@link #check}. */
     public boolean isHeld() {
         return phase == Phase.HELD && isRenewed() && content != Content.DEFERRED;
     }
