@@ -54,9 +54,9 @@
     <jms-api.jakarta.version>3.1.0</jms-api.jakarta.version>
     <jms-api.javax.version>1.0-alpha-2</jms-api.javax.version>
     <kryo.version>5.6.2</kryo.version>
-    <vavr.version>0.10.7</vavr.version>
+    <vavr.version>1.0.1</vavr.version>
     <jackson.version>2.23.1</jackson.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
     <!-- Compile time -->
@@ -353,6 +353,12 @@
         <groupId>io.vavr</groupId>
         <artifactId>vavr</artifactId>
         <version>${vavr.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>

@@ -55,7 +55,7 @@ final class Container implements AutoCloseable {
 
     Container(Path cache) throws BundleException, IOException {
         String slf4j = "";
-        for (String version : List.of("1.7.36", "2.0.17")) {
+        for (String version : List.of("1.7.36", "2.0.20")) {
             slf4j += ",org.slf4j;version=" + version + ",org.slf4j.event;version=" + version
                     + ",org.slf4j.helpers;version=" + version + ",org.slf4j.spi;version=" + version;
         }
