@@ -33,9 +33,12 @@ public final class LimitedPrefetch {
      * Sets the queue's current limit.
      *
      * @param current the limit
+     * @return whether a queue without limits has gained {@code in.flight.max}, so that the consumer must release what it has prefetched
      */
-    public void set(Limit current) {
+    public boolean set(Limit current) {
+        boolean isNew = limit == Limit.NONE && current == Limit.IN_FLIGHT;
         limit = current;
+        return isNew;
     }
 
     /**

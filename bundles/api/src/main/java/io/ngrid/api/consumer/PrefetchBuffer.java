@@ -111,9 +111,8 @@ final class PrefetchBuffer<T> {
      * it was sized without a limit if that is new. A rate has already bounded the batch, and a release would waste its grants.
      */
     synchronized int setQueueLimit(LimitedPrefetch.Limit limit) {
-        boolean isNew = !isQueueLimited && limit == LimitedPrefetch.Limit.IN_FLIGHT;
-        limited.set(limit);
-        isQueueLimited = limit != LimitedPrefetch.Limit.NONE;
+        boolean isNew = limited.set(limit);
+        isQueueLimited = limited.isLimited();
         return isNew ? Math.max(1, demand()) : Integer.MAX_VALUE;
     }
 

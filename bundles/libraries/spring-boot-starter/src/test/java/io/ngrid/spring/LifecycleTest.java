@@ -281,6 +281,26 @@ class LifecycleTest {
     }
 
     @Test
+    void theDefaultNameOfTheDeadLettersIsNoDifference() {
+        try (TestNode own = TestNode.start()) {
+            DistributedQueue<String> mail = own.queue("mail", Codecs.string());
+            mail.add("first");
+            try (var context = run(
+                    worker(events::add)
+                            .andThen(beans -> beans.registerBean(
+                                    NGridNode.class, own::node, bean -> bean.setDestroyMethodName(""))),
+                    "ngrid.queue.mail.dead.letters=mail.dlq",
+                    WORKER)) {
+                GridLifecycle lifecycle = context.getBean(GridLifecycle.class);
+
+                await().until(() -> lifecycle.check().summary().matches("in effect|refused.*"));
+
+                assertThat(lifecycle.check().summary()).isEqualTo("in effect");
+            }
+        }
+    }
+
+    @Test
     void closingAChildContextLeavesTheWorkersRunning() {
         try (var context = run(worker(events::add), "ngrid.test-node=true", WORKER)) {
             SpringApplication child = Applications.application(beans -> {});

@@ -37,7 +37,7 @@ public final class QueueInfoCommand extends TableCommand {
         }
         // The local figures come first, because the other tables need a leader.
         Table details = QueueTables.details(status);
-        monitoring().queues().stream()
+        summaries().stream()
                 .filter(summary -> summary.name().equals(status.name())
                         && !summary.limitedBy().isEmpty())
                 .forEach(summary -> details.row("Limited by", summary.limitedBy()));
@@ -60,6 +60,12 @@ public final class QueueInfoCommand extends TableCommand {
         }
     }
 
+    private List<QueueSummary> summaries() {
+        return Names.isTemporary(queue)
+                ? monitoring().temporaryQueues()
+                : monitoring().queues();
+    }
+
     private long damaged(NodeStatus.QueueView status) {
         NodeStatus.DeliveryView deliveries = status.deliveries();
         return deliveries.delayed() + deliveries.dead() == 0
@@ -73,15 +79,7 @@ public final class QueueInfoCommand extends TableCommand {
 
     private Map<String, Object> json(NodeStatus.QueueView status) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put(
-                "queue",
-                find(
-                        "queue",
-                        queue,
-                        Names.isTemporary(queue)
-                                ? monitoring().temporaryQueues()
-                                : monitoring().queues(),
-                        QueueSummary::name));
+        json.put("queue", find("queue", queue, summaries(), QueueSummary::name));
         json.put("settings", queues().settings(queue));
         json.put("deliveries", status.deliveries());
         json.put("held", hasDeliveries() ? queues().held(queue) : List.of());

@@ -256,9 +256,7 @@ final class PrefetchWindow {
      * has already bounded the batch, and a release would waste its grants.
      */
     boolean setQueueLimit(LimitedPrefetch.Limit limit) {
-        boolean isNew = !limited.isLimited() && limit == LimitedPrefetch.Limit.IN_FLIGHT;
-        limited.set(limit);
-        return isNew;
+        return limited.set(limit);
     }
 
     /** Returns how many messages may be read now. */
