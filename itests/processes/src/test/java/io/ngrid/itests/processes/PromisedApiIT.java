@@ -7,6 +7,7 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.filter.ClassFilter;
+import japicmp.filter.JavadocLikeBehaviorFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
@@ -63,6 +64,10 @@ class PromisedApiIT {
         Pattern types = Pattern.compile(typePattern);
         ClassFilter relevant = type -> types.matcher(type.getName()).matches() || mayBeASupertype(type);
         options.getFilters().getIncludes().add(relevant);
+        // This method is public only for the Spring Boot starter.
+        options.getFilters()
+                .getExcludes()
+                .add(new JavadocLikeBehaviorFilter("io.ngrid.jmx.NGridManagement#monitoring()"));
         List<JApiClass> promised = new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
                         .filter(type -> type.getFullyQualifiedName().matches(typePattern))
