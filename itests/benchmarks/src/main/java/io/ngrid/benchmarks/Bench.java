@@ -6,6 +6,7 @@ import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.everyday.EverydayBench;
 import io.ngrid.benchmarks.peers.PeersBench;
+import io.ngrid.benchmarks.peers.RatioPlot;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
 import io.ngrid.benchmarks.shaped.ShapedBench;
@@ -31,6 +32,7 @@ public final class Bench {
                    bench cold-start [--quick] [--out DIR]
                    bench scale [--quick] [--only TEXT]... [--out DIR]
                    bench failover [--kills N] [--out DIR]
+                   bench plot FILE
               peers        compare maps with etcd and Hazelcast, and then queues with Kafka, in 9 rounds of 800 ms
                            (3 of 400 with --quick). Needs Linux
               everyday     JMS one message at a time, compared with ActiveMQ and Artemis, and the latency to an idle worker
@@ -41,6 +43,7 @@ public final class Bench {
               scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the
                            full size, where --quick stops
               failover     measure how long callers wait after the leader is killed
+              plot         draw the ratios of a file such as peers.tsv, which peers writes
               --quick      short rounds, small sizes and a short warm-up, to test the set-up
               --only TEXT  selects the systems and rows whose name contains TEXT; may be repeated
               --skip TEXT  omits the systems and rows whose name contains TEXT; may be repeated
@@ -98,6 +101,10 @@ public final class Bench {
         }
         if (remaining.equals(List.of("cold-start"))) {
             new ColdStartBench(Duration.ofSeconds(quick ? 3 : 30), out).run(command);
+            return;
+        }
+        if (remaining.size() == 2 && remaining.get(0).equals("plot")) {
+            System.out.println("bench: " + RatioPlot.draw(Path.of(remaining.get(1))));
             return;
         }
         if (remaining.equals(List.of("scale"))) {

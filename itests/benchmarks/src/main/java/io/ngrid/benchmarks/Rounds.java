@@ -44,7 +44,8 @@ public final class Rounds<C> {
                 + Table.number(ratios[ratios.length - 1]) + ")";
     }
 
-    private double[] sortedRatios(C contender, String to) {
+    /** The ratio of each round to the named contender, in ascending order. */
+    public double[] sortedRatios(C contender, String to) {
         List<Double> own = samples.getOrDefault(contender, List.of());
         List<Double> other = samples.entrySet().stream()
                 .filter(e -> e.getKey().toString().equals(to))

@@ -1,15 +1,16 @@
 package io.ngrid.benchmarks.peers;
 
-import io.ngrid.benchmarks.Plot;
 import io.ngrid.benchmarks.Rounds;
 import io.ngrid.benchmarks.Table;
+import io.ngrid.benchmarks.peers.RatioPlot.Ratio;
 import io.ngrid.benchmarks.peers.driver.Row;
 import io.ngrid.benchmarks.processes.node.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -49,19 +50,27 @@ final class PeersReport {
         String text = header + "\n\n" + table() + notes;
         System.out.print(text);
         System.out.println("bench: " + Files.writeString(out.resolve("peers.md"), text));
-        Path plot = out.resolve("peers.svg");
-        Files.deleteIfExists(plot);
-        if (!results.isEmpty()) {
-            Map<String, Rounds<Contender>> rates = new LinkedHashMap<>();
-            results.keySet().forEach(row -> rates.put(row.toString(), rounds(row, Figure.RATE)));
-            Plot.write(
-                    "Operations per second on three nodes",
-                    "operations/s",
-                    rates,
-                    contender -> contender + ": " + contender.durability,
-                    plot);
-            System.out.println("bench: " + plot);
+        Files.deleteIfExists(out.resolve("peers.svg"));
+        List<Ratio> ratios = ratios();
+        RatioPlot.save(ratios, out.resolve("peers.tsv"));
+        if (!ratios.isEmpty()) {
+            System.out.println("bench: " + RatioPlot.draw(out.resolve("peers.tsv")));
         }
+    }
+
+    private List<Ratio> ratios() {
+        List<Ratio> ratios = new ArrayList<>();
+        for (Row row : results.keySet()) {
+            Rounds<Contender> rates = rounds(row, Figure.RATE);
+            for (Contender other : rates.contenders()) {
+                double[] sorted = rates.sortedRatios(Contender.NGRID, other.toString());
+                if (other != Contender.NGRID && other != Contender.JMS && sorted.length > 0) {
+                    double median = rates.ratio(Contender.NGRID, other.toString());
+                    ratios.add(new Ratio(row.toString(), other, median, sorted[0], sorted[sorted.length - 1]));
+                }
+            }
+        }
+        return ratios;
     }
 
     private Table table() {
