@@ -54,8 +54,13 @@ final class OperatorShell {
         return thrown.getMessage();
     }
 
-    /** Returns the output of a line. */
+    /** Returns the output of a line, as a script gets it. */
     static String run(Management management, String line) throws Exception {
+        return runInTerminal(management, line, 0);
+    }
+
+    /** @param width the terminal's columns, or 0 for no terminal */
+    static String runInTerminal(Management management, String line, int width) throws Exception {
         SessionFactoryImpl factory = new SessionFactoryImpl(new SharedStreams()) {
             /** Passes words as strings, like the secured commands of a container. */
             @Override
@@ -93,6 +98,10 @@ final class OperatorShell {
                         return "yes";
                     }
                 }) {
+            if (width > 0) {
+                session.put("TERM", "xterm");
+                session.put("COLUMNS", width);
+            }
             session.execute(line);
         } finally {
             factory.stop();
@@ -101,7 +110,7 @@ final class OperatorShell {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    private static Class<?> commandClass(String name) throws ClassNotFoundException {
+    static Class<?> commandClass(String name) throws ClassNotFoundException {
         return Class.forName(Stream.of(name.split("-"))
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining("", "io.ngrid.shell.", "Command")));

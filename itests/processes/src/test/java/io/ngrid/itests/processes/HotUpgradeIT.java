@@ -67,13 +67,20 @@ class HotUpgradeIT {
     @BeforeAll
     void start() throws Exception {
         built = Kar.built();
-        last = cluster.start(
-                Release.LAST, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
+        Map<String, String> settings = Map.of("operation.timeout", "5m"); // no call may fail, even on a slow machine
+        last = cluster.start(Release.LAST, settings);
+        if (hasLearner()) {
+            cluster.addLearner(last, settings);
+        }
         schedule = MinutelySchedule.declare(nodes);
         amqpAddresses = installAmqp();
         jms = new JmsWorkload(amqpAddresses, "karaf", "karaf");
         jms.start(Duration.ofMillis(100)); // it runs for minutes, and the last test must receive all its messages
         jms.awaitProgress();
+    }
+
+    boolean hasLearner() {
+        return false;
     }
 
     @AfterAll
@@ -194,10 +201,13 @@ class HotUpgradeIT {
                         .isEqualToIgnoringWhitespace("[]"));
     }
 
-    void install(ShopContainer node, Kar from, Kar to) {
-        assertThat(node.run("ngrid:release-install " + to.file())).contains("OK: the node runs " + to.version());
+    /** Returns the output of the installer. */
+    String install(ShopContainer node, Kar from, Kar to) {
+        String output = node.run("ngrid:release-install " + to.file());
+        assertThat(output).contains("OK: the node runs " + to.version());
         cluster.assertRuns(node, from, to);
         jms.awaitProgress();
+        return output;
     }
 
     /** A component that uses a factory is deactivated when that is registered anew. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
-/** Three stock Karafs, each with a producer and two workers. The tests of a class share it, because a boot takes longer than an upgrade. */
+/** Stock Karafs, of which three are voters. Each has a producer and two workers. The tests of a class share it, because a boot takes longer than an upgrade. */
 final class ShopCluster implements TestWatcher, AfterAllCallback {
     /** The index of the node that has the user's bundle from a feature. */
     static final int WITH_FEATURE = 2;
@@ -32,6 +32,7 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     private final KarafNodes karafs = new KarafNodes();
     private final List<ShopContainer> nodes = new ArrayList<>();
     private String shop = "";
+    private String peers = "";
     private boolean failed = true; // until it has started
 
     @FunctionalInterface
@@ -62,16 +63,9 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
         karafs.createDirectory();
         Kar kar = ReleasedKar.assemble(release, Kar.built(), directory());
         int[] ports = Ports.free(3);
-        String peers =
-                Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(", "));
+        peers = Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(", "));
         for (int port : ports) {
-            ShopContainer node = new ShopContainer(karafs.stock("node-" + (nodes.size() + 1)));
-            node.configure(kar, Map.of("node.id", node.id(), "port", "" + port, "peers", peers));
-            // The test chooses the leader, even on a slow machine.
-            node.karaf().edit("io.ngrid.node.cfg", Map.of("handback", "off", "election.timeout", "3s"));
-            node.karaf().edit("io.ngrid.node.cfg", settings);
-            node.karaf().start();
-            nodes.add(node);
+            boot(kar, port, settings);
         }
         shop = "file:" + ShopContainer.buildShop(karafs.directory());
         Path feature = Files.writeString(karafs.directory().resolve("shop.xml"), """
@@ -96,6 +90,25 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
         nodes.forEach(ShopContainer::awaitWork);
         failed = false;
         return kar;
+    }
+
+    /** Adds a node with the user's bundle to the running cluster. */
+    void addLearner(Kar kar, Map<String, String> settings) throws IOException {
+        ShopContainer node = boot(kar, Ports.free(1)[0], settings);
+        KarafNodes.awaitBoot(node.karaf());
+        node.run("kar:install file:" + kar.file() + "; feature:install ngrid; bundle:install -s " + shop);
+        node.awaitWork();
+    }
+
+    private ShopContainer boot(Kar kar, int port, Map<String, String> settings) throws IOException {
+        ShopContainer node = new ShopContainer(karafs.stock("node-" + (nodes.size() + 1)));
+        node.configure(kar, Map.of("node.id", node.id(), "port", "" + port, "peers", peers));
+        // The test chooses the leader, even on a slow machine.
+        node.karaf().edit("io.ngrid.node.cfg", Map.of("handback", "off", "election.timeout", "3s"));
+        node.karaf().edit("io.ngrid.node.cfg", settings);
+        node.karaf().start();
+        nodes.add(node);
+        return node;
     }
 
     void raiseFeatureLevel(Release release) {
