@@ -15,7 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Generates invalid inputs until the time limit or the first failure. Each input has its own seed. */
+/**
+ * Generates invalid inputs until the time limit or the first failure. Each input has its own seed.
+ *
+ * <p>It mutates valid frames, handshakes, requests and files, and puts terminal control sequences into text. A run
+ * fails if a parser throws an undocumented exception or allocates far more than its input, a healthy call fails, a
+ * connection stays open for two minutes, memory grows by 64 MiB, Netty reports a leak, or the log contains an internal
+ * error or an injected line.
+ */
 public final class Fuzz implements AutoCloseable {
     private static final String USAGE = "usage: fuzz [--seconds N] [--seed S]";
 

@@ -17,8 +17,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run in which {@link ElementDamage} hits all nodes under load, while one node at a time is absent. Nothing may be lost or duplicated, no
- * node may be degraded, and an unordered queue must keep serving [D6] [D7].
+ * A run in which {@link ElementDamage} hits all nodes under load, while one node at a time is absent. Nothing may be
+ * lost or duplicated, no node may be degraded, and an unordered queue must keep serving [D6] [D7].
+ *
+ * <p>The damage consists of flipped bits, zeroed blocks, and truncated and deleted files. Twice, a node pauses, is
+ * killed, or loses power during a repair. No call may fail. Strict queues and ordering keys keep their order, and so
+ * does every queue while all nodes run. Afterwards, all files must pass a verification.
  */
 final class DamageSimulation {
 

@@ -39,8 +39,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that holds, updates and closes entries with the real {@link EntryState} and {@link SharedLease} [Q52] [Q55]. It takes the place of
- * their threads, and checks the invariants of each phase and the promises of a handle after every event. It outlives its node, as in a container.
+ * An application that holds, updates and closes entries with the real {@link EntryState} and {@link SharedLease} [Q52]
+ * [Q55]. It takes the place of their threads, and checks the invariants of each phase and the promises of a handle
+ * after every event. It outlives its node, as in a container.
+ *
+ * <p>A handle is not held a lease after its last acknowledgement, nor once its replica shows another value. It reports
+ * each loss once, never replaces or removes the value of another writer, and puts nothing after it is closed.
  */
 final class HoldingApplication {
     private static final String MAP = HeldEntryMonitor.MAP;

@@ -22,7 +22,13 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Observes all nodes of a run through the individual monitors, and remembers the first violation. */
+/**
+ * Observes all nodes of a run through the individual monitors, and remembers the first violation.
+ *
+ * <p>It also checks that an epoch has one leader [E1], and that a node without its cluster's log does not vote [M4].
+ * Only disk faults may cause failures: a node degrades or stops within a second of one, then acknowledges nothing and
+ * never reuses the file [D1].
+ */
 final class InvariantMonitor {
     final LogMonitor logs;
     final VoteMonitor votes = new VoteMonitor(this);

@@ -22,8 +22,31 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run on slow ports or disks, which checks progress while the load continues [R8]. It measures callers that limit themselves, offers a
- * multiple of their rate, and then injects one fault.
+ * A run on slow ports or disks, which checks progress while the load continues [R8]. It measures callers that limit
+ * themselves, offers a multiple of their rate, and then injects one fault.
+ *
+ * <p>The run has three to seven nodes, and offers, gets or polls of 4 KiB to 1 MiB. A run with polls has no fault. The
+ * following checks of [E8] and [R8] apply before and after the fault.
+ *
+ * <p>The epoch does not change, except for a handback after the fault, and every node keeps its locks. If a disk needs
+ * an election timeout for two elements, the leader may also transfer leadership once and get it back.
+ *
+ * <p>The callers that limit themselves use at least half of the leader's port or disk. Before the fault, a load above
+ * that capacity uses at least 70 %. That excludes the time in which the port waits for a single follower's next
+ * element, if each outlasts the election timeout. For a disk, it excludes one fsync for each 100 ms of writing.
+ *
+ * <p>At least 80 % of the measured rate, or of a lower offered one, completes. After a broken link, the stranded voter
+ * must catch up while the load continues, and the rate is measured after that. The entries by which a voter catches up
+ * during a measurement count too. If they exceed an eighth of the new entries, two thirds of that rate suffice. A
+ * caller whose node has thereby lost leadership, and which sends one element at a time, is allowed the time of the
+ * additional copy.
+ *
+ * <p>No call has an unknown outcome. Before the fault, a caller that can be blocked sees no error at all, unless other
+ * nodes compete with it. Each of those may cost one rejected call, or 32 KiB of small calls.
+ *
+ * <p>A voter that restarts must catch up while the load continues [R7]. While a learner joins on a slow link, no voter
+ * may store twice the cap on the retained log [C1]. No leader may append the body of a write that an earlier epoch has
+ * settled [S3].
  */
 final class LoadSimulation {
     private static final double MIN_GOODPUT = 0.8;

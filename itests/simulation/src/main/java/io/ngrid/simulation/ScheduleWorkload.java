@@ -28,8 +28,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * All nodes advance one {@link ScheduleState}, with the atomic step of {@code ScheduleStore} [Q53]. Unlike real nodes, they neither catch up before they read
- * nor compare their clocks, because the guarantee must depend on neither.
+ * All nodes advance one {@link ScheduleState}, with the atomic step of {@code ScheduleStore} [Q53]. Unlike real nodes,
+ * they neither catch up before they read nor compare their clocks, because the guarantee must depend on neither.
+ *
+ * <p>The nodes have stale reads, jumping clocks, differing or closed definitions, and pauses. Each write must offer or
+ * drop the latest occurrence that it passes.
  */
 final class ScheduleWorkload {
     private static final String NAME = "report";

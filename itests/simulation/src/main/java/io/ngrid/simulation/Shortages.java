@@ -15,8 +15,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects shortages of space, descriptors and memory, from before the first start until the faults end. Checks that nodes report
- * them, and recover without a restart [D3]. {@link ShortageMonitor} checks that none degrades a node.
+ * Injects shortages of space, descriptors and memory, from before the first start until the faults end. Checks that
+ * nodes report them, and recover without a restart [D3]. {@link ShortageMonitor} checks that none degrades a node.
+ *
+ * <p>A shortage of space, quota, inodes, descriptors or memory is persistent or intermittent, affects one node or all,
+ * and survives restarts. A full disk or exhausted descriptors must be reported within 3 s of idle time.
  */
 final class Shortages {
     private enum Kind {

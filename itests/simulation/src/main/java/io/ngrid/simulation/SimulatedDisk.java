@@ -14,6 +14,8 @@ import java.util.Set;
 /**
  * The disk as seen by one incarnation of a node. Operations take virtual time, and the node may crash in the middle of
  * any of them.
+ *
+ * <p>A power cut loses, tears or keeps each unsynced write. A killed process leaves those writes in the page cache.
  */
 final class SimulatedDisk implements Disk {
     /** Supplies the latency of disk operations and observes their effects. */

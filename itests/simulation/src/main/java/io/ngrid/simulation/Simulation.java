@@ -25,6 +25,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One simulation run. A cluster forms and serves clients while faults are injected. Then the faults heal, all pending
  * work must complete, and the clients' history is checked.
+ *
+ * <p>The checks after the faults begin once pending disk operations have finished, half a second has passed and all
+ * nodes are connected. A leader must emerge within three election timeouts, all calls complete, and all elements can be
+ * consumed. Entries with {@code HOLD_AGAIN} return with their latest values. Temporary queues, held entries and times
+ * to live expire without any call. The schedule continues, states converge, and suspended nodes resume.
+ *
+ * <p>The leader is then killed, and must be replaced within the same time if a quorum remains. Finally, {@link
+ * StatusCheck} kills or degrades up to three more nodes, and compares each node's status with reality [M9].
  */
 public final class Simulation {
     private static final long SECOND = SimulatedCluster.SECOND;

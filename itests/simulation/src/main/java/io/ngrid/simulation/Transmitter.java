@@ -7,8 +7,11 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends the messages of one direction of a connection over a link with limited bandwidth. It transmits one segment at a time, so the
- * connections of a port share it equally. It does not model TCP's retransmissions or its congestion window.
+ * Sends the messages of one direction of a connection over a link with limited bandwidth. It transmits one segment at a
+ * time, so the connections of a port share it equally. It does not model TCP's retransmissions or its congestion
+ * window.
+ *
+ * <p>A paused process sends only what is in its socket buffer.
  */
 final class Transmitter {
     /** Receives a message once for each of its segments. */

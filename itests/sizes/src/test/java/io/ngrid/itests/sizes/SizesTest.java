@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * No call within the documented limits fails, or takes a node out of service. See "Sizes" in {@code docs/internals/testing.md}.
  *
+ * <p>Each call must return the right result or the documented exception. No node may be degraded or suspended, or log
+ * an error.
+ *
  * <p>Each step runs one {@link Scenario}, on the leader and on a follower in alternate rounds, and then deletes its data. In some steps
  * another follower restarts, recovers that data from its own files or a snapshot, and becomes the leader. A run always includes every
  * common scenario, so it takes longer on a slow machine. Longer runs also fill the limits of map memory, locks and subscriptions, renew
