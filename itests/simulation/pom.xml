@@ -17,7 +17,8 @@
   <properties>
     <!-- One JVM runs all tests, so that their code is compiled once. SimulationTest uses every processor by itself. -->
     <ngrid.test.compiler>-XX:TieredStopAtLevel=1</ngrid.test.compiler>
-    <ngrid.test.jvmOptions>-Xms768m -Xmx768m -XX:+UseSerialGC ${ngrid.test.compiler}</ngrid.test.jvmOptions>
+    <!-- The simulated disks are in the heap. Nodes recover from a full heap, so a run that needs more would never end without the last option. -->
+    <ngrid.test.jvmOptions>-Xms768m -Xmx3g -XX:+UseSerialGC ${ngrid.test.compiler} -XX:+ExitOnOutOfMemoryError</ngrid.test.jvmOptions>
     <forkCount>1</forkCount>
     <!-- These tests run in virtual time, so they can use the processor time that other modules leave. Their real duration then varies. -->
     <ngrid.test.launcher>${project.basedir}/src/test/low-priority/bin/java</ngrid.test.launcher>
