@@ -54,6 +54,29 @@ class RollbackTest extends ThreeNodeFixture {
         offer(old, 3);
     }
 
+    /** On each new connection, node-1 forwards a history of the leader that is newer than those in transit to node-2. */
+    @Test
+    void announcementThatAForwardedHistoryOvertakesIsNoRollback() {
+        SimulatedNode leader = start();
+        SimulatedNode distant = cluster.node(2);
+        Link link = cluster.network().link(leader.id(), distant.id());
+        for (long delay = SECOND / 2; delay <= 3 * SECOND; delay += SECOND / 2) {
+            link.minDelayNanos = delay;
+            link.maxDelayNanos = delay;
+            cluster.monitor().time.tolerateLoss(delay);
+            cluster.time().runFor(2 * SECOND);
+        }
+
+        for (int step = 0; step < 200; step++) {
+            if (step == 50) {
+                cluster.network().sever(cluster.node(1).id(), distant.id());
+            }
+            offer(leader, 1);
+            cluster.time().runFor(SECOND / 10);
+            assertThat(distant.is(NodeState.FOLLOWER)).as(reason(distant)).isTrue();
+        }
+    }
+
     @Test
     void detectsRollbackAfterUpgradeWithoutNewElection() {
         cluster.nodes().forEach(node -> node.version(FeatureLevel.FIRST));

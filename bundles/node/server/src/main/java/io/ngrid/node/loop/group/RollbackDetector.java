@@ -56,6 +56,10 @@ final class RollbackDetector {
 
     private final Set<Member> rejected = new HashSet<>();
     private final Set<Member> connected = new HashSet<>();
+
+    /** The peers whose history was accepted on their current connection. */
+    private final Set<Member> accepted = new HashSet<>();
+
     private StorageHistory own;
     private StorageHistory written;
     private long acknowledged;
@@ -146,6 +150,7 @@ final class RollbackDetector {
     /** Must be called before anything else is sent to the peer. */
     void connected(Member peer) {
         connected.add(peer);
+        accepted.remove(peer);
         if (!own.votes().isEmpty() && !rolledBack) {
             List<Known> all = histories();
             forked.forEach((member, history) -> all.add(new Known(member, history)));
@@ -155,6 +160,7 @@ final class RollbackDetector {
 
     void disconnected(Member peer) {
         connected.remove(peer);
+        accepted.remove(peer);
     }
 
     /** Whether messages from the member must be ignored. */
@@ -191,12 +197,28 @@ final class RollbackDetector {
 
     /** Checks the history that a peer announces for its own storage. */
     private void checkPeer(Member from, StorageHistory reported) {
-        if (includes(reported, known.get(from)) && includes(reported, forked.get(from))) {
+        StorageHistory recorded = known.get(from);
+        if (includes(reported, recorded) && includes(reported, forked.get(from))) {
             rejected.remove(from);
+            accepted.add(from);
             remember(from, reported);
+        } else if (recorded != null && mayBeOvertaken(from, reported, recorded)) {
+            sendForCheck(from, recorded); // only the peer knows whether it has those entries by now
         } else {
             rejected.add(from); // it was sent the known history when it connected
         }
+    }
+
+    /**
+     * On a slow link, an announcement can arrive after a later one that another node has forwarded. An older copy cannot vote meanwhile,
+     * because it announces each new vote first.
+     */
+    private boolean mayBeOvertaken(Member from, StorageHistory reported, StorageHistory recorded) {
+        return accepted.contains(from) && !rejects(from) && reported.votes().equals(recorded.votes());
+    }
+
+    private void sendForCheck(Member member, StorageHistory history) {
+        host.send(member.node(), new StorageHistories(List.of(new Known(member, history))));
     }
 
     /** Updates a follower's history from its ack, without waiting for its next announcement. */
@@ -218,7 +240,7 @@ final class RollbackDetector {
             forked.put(member, reported);
             rejected.add(member);
             if (connected.contains(member)) {
-                host.send(member.node(), new StorageHistories(List.of(new Known(member, reported))));
+                sendForCheck(member, reported);
             }
         }
     }
