@@ -214,6 +214,8 @@ class ReleaseSequenceIT {
         KarafNodes.awaitBoot(karaf);
         node.run("kar:install file:" + release.file() + "; feature:install ngrid ngrid-json");
         awaitReady();
+        eventually()
+                .until(() -> node.run("ngrid:queue-list").contains("default")); // its file is read in the background
         Path inventory = bundle("inventory", Inventory.class).writeTo(karafs.directory());
         node.run("ngrid:queue-create kept; bundle:install -s " + inventory.toUri());
         eventually().until(() -> Files.exists(node.file("inventory")));
