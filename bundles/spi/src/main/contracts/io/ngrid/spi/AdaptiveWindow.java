@@ -36,10 +36,20 @@ public final class AdaptiveWindow {
     /** An item is unusually small below the average size divided by this. If none is, {@code smallFastItemDoesNotShrinkTheWindow} fails. */
     private static final int SMALL_ITEM_DIVISOR = 2;
 
+    /** Calls that take longer than this multiple of their allowed queue may be waiting behind those of other nodes. */
+    private static final int SLOW_CALL_QUEUES = 2;
+
+    /**
+     * Their window then grows only by its size divided by this in a round trip. Otherwise it takes the share of the other nodes before those
+     * can react, or overshoots while one follower falls behind. At 4, {@code LoadTest.competingNodesChangeTheirSharesGradually} fails.
+     */
+    private static final int SLOW_GROWTH_DIVISOR = 8;
+
     private final long minBytes;
     private final long maxBytes;
     private final long minTargetNanos;
     private final long maxTargetNanos;
+    private final long slowNanos;
     private long limit;
     private long completedBytes;
     private long averageBytes;
@@ -50,7 +60,9 @@ public final class AdaptiveWindow {
     /** Items from this mark on were sent while the window was at its minimum. */
     private long minimalFrom;
 
-    private AdaptiveWindow(long minBytes, long initialBytes, long maxBytes, long minTargetNanos, long maxTargetNanos) {
+    private AdaptiveWindow(
+            long minBytes, long initialBytes, long maxBytes, long minTargetNanos, long maxTargetNanos, long slowNanos) {
+        this.slowNanos = slowNanos;
         this.minBytes = minBytes;
         this.maxBytes = maxBytes;
         this.minTargetNanos = minTargetNanos;
@@ -67,7 +79,7 @@ public final class AdaptiveWindow {
      * @return the window
      */
     public static AdaptiveWindow ofConnection(long minBytes, long maxBytes, long maxTargetNanos) {
-        return new AdaptiveWindow(minBytes, minBytes, maxBytes, QUEUE_NANOS, maxTargetNanos);
+        return new AdaptiveWindow(minBytes, minBytes, maxBytes, QUEUE_NANOS, maxTargetNanos, Long.MAX_VALUE);
     }
 
     /**
@@ -80,7 +92,9 @@ public final class AdaptiveWindow {
      * @return the window
      */
     public static AdaptiveWindow ofCalls(long minBytes, long maxBytes, long maxTargetNanos) {
-        return new AdaptiveWindow(minBytes, minBytes, maxBytes, LINKS_PER_CALL * QUEUE_NANOS, maxTargetNanos);
+        long queueNanos = LINKS_PER_CALL * QUEUE_NANOS;
+        return new AdaptiveWindow(
+                minBytes, minBytes, maxBytes, queueNanos, maxTargetNanos, SLOW_CALL_QUEUES * queueNanos);
     }
 
     /**
@@ -91,7 +105,7 @@ public final class AdaptiveWindow {
      * @return the window
      */
     public static AdaptiveWindow withTarget(long initialBytes, long targetNanos) {
-        return new AdaptiveWindow(1, initialBytes, Long.MAX_VALUE, targetNanos, targetNanos);
+        return new AdaptiveWindow(1, initialBytes, Long.MAX_VALUE, targetNanos, targetNanos, Long.MAX_VALUE);
     }
 
     /**
@@ -137,7 +151,9 @@ public final class AdaptiveWindow {
         long targetNanos = targetNanos();
         long sustainable = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
         // Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
-        long next = Math.min(sustainable, Math.min(limit + bytes, 2 * inFlight));
+        // A single item in flight leaves each link idle in turn, so the second one is always admitted quickly.
+        long growth = latencyNanos > slowNanos && limit > bytes ? bytes / SLOW_GROWTH_DIVISOR : bytes;
+        long next = Math.min(sustainable, Math.min(limit + growth, 2 * inFlight));
         if (latencyNanos <= targetNanos) {
             next = Math.max(limit, next);
         } else { // the item by which a sender may exceed the limit must not keep it from falling
@@ -153,6 +169,12 @@ public final class AdaptiveWindow {
      */
     public void onUnmeasured(long bytes) {
         completedBytes += bytes;
+    }
+
+    /** Returns to the minimum, because the path of the items has changed. */
+    public void restart() {
+        limit = minBytes;
+        minimalFrom = completedBytes;
     }
 
     /** The highest target falls as the window grows, so that senders that share a queue converge to equal windows. */

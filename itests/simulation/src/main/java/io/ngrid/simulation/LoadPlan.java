@@ -64,21 +64,31 @@ record LoadPlan(
         boolean mayLag = seed > LAST_SEED_WITHOUT_LAGGING_NODES
                 && calls == Calls.OFFERS
                 && !(slowDisks && elementBytes == 1 << 20);
+        long portRate = slowDisks
+                ? Bandwidth.UNLIMITED
+                : (nodes == 3 || calls != Calls.OFFERS ? 10 : Plan.pick(random, 10, 20)) * Bandwidth.MEGABIT;
+        long fsyncMillis = Plan.pick(random, 1, 1, 10, 40);
+        long delayMillis = Plan.pick(random, 1, 1, 5, 30);
+        double factor = Plan.pick(random, 6, 15, 30, 100, 100) / 10.0;
+        boolean blocks = random.nextBoolean();
+        Disturbance disturbance = calls == Calls.POLLS ? Disturbance.NONE : disturbance(mayLag, slowDisks, random);
+        if (disturbance == Disturbance.SLOW_LEARNER_JOINS) {
+            fsyncMillis = Math.min(
+                    fsyncMillis, 10); // each element can begin one of its small segments, which takes further fsyncs
+        }
         return new LoadPlan(
                 seed,
                 nodes,
                 callingNodes,
                 calls,
                 elementBytes,
-                slowDisks
-                        ? Bandwidth.UNLIMITED
-                        : (nodes == 3 || calls != Calls.OFFERS ? 10 : Plan.pick(random, 10, 20)) * Bandwidth.MEGABIT,
+                portRate,
                 slowDisks ? 2 << 20 : Bandwidth.UNLIMITED,
-                Plan.pick(random, 1, 1, 10, 40) * MILLI,
-                Plan.pick(random, 1, 1, 5, 30) * MILLI,
-                Plan.pick(random, 6, 15, 30, 100, 100) / 10.0,
-                random.nextBoolean(),
-                calls == Calls.POLLS ? Disturbance.NONE : disturbance(mayLag, slowDisks, random));
+                fsyncMillis * MILLI,
+                delayMillis * MILLI,
+                factor,
+                blocks,
+                disturbance);
     }
 
     /** A learner needs small segments, whose checkpoints would take most of a slow disk's time. */

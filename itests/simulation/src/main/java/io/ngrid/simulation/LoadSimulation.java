@@ -38,13 +38,13 @@ import org.jspecify.annotations.Nullable;
  * <p>At least 80 % of the measured rate, or of a lower offered one, completes. After a broken link, the stranded voter
  * must catch up while the load continues, and the rate is measured after that. The entries by which a voter catches up
  * during a measurement count too. If they exceed an eighth of the new entries, two thirds of that rate suffice. A
- * caller whose node has thereby lost leadership, and which sends one element at a time, is allowed the time of the
+ * caller whose node has lost leadership, and which sends one element at a time, is allowed the time of the
  * additional copy.
  *
  * <p>No call has an unknown outcome. Before the fault, a caller that can be blocked sees no error at all, unless other
  * nodes compete with it. Each of those may cost one rejected call, or 32 KiB of small calls.
  *
- * <p>A voter that restarts must catch up while the load continues [R7]. While a learner joins on a slow link, no voter
+ * <p>A voter that restarts must catch up while the load continues [R7]. While a learner joins on a slow link, the epoch does not change, and no voter
  * may store twice the cap on the retained log [C1]. No leader may append the body of a write that an earlier epoch has
  * settled [S3].
  */
@@ -128,17 +128,21 @@ final class LoadSimulation {
             disturb();
             recover(epoch);
             // One election replaces the leader, and a second one can return leadership to the highest ID.
-            require(epoch() <= epoch + 3, "[E8]", "one fault has caused " + (epoch() - epoch) + " epochs");
+            boolean harmless = plan.disturbance() == LoadPlan.Disturbance.SLOW_LEARNER_JOINS;
+            require(
+                    epoch() <= epoch + (harmless ? 0 : 3),
+                    "[E8]",
+                    "one fault has caused " + (epoch() - epoch) + " epochs");
             checkSteadyLoad("after the fault", controlAfterFault(control), epoch(), longLeases);
         }
     }
 
     /**
-     * A broken link turns the leader's caller into a follower's. With one element at a time, it then also waits for the copy to the
+     * A fault can turn the leader's caller into a follower's, and a saturated port delays the handback. With one element at a time, it then also waits for the copy to the
      * leader, even if it limits itself.
      */
     private long controlAfterFault(long control) {
-        boolean forwards = plan.disturbance() == LoadPlan.Disturbance.ONE_LINK_BREAKS && plan.callingNodes() == 0;
+        boolean forwards = plan.callingNodes() == 0 && callers.get(0).node == leader && !leader.isLeader();
         return forwards && CONTROL_BYTES / plan.elementBytes() < 2
                 ? control * (plan.nodes() - 1) / plan.nodes()
                 : control;
@@ -266,13 +270,15 @@ final class LoadSimulation {
                 .orElseThrow();
     }
 
-    /** In entries. */
+    /** In entries. A restarted voter counts again, although it has lost its locks. */
     private long largestLag() {
+        boolean allRun = plan.disturbance() == LoadPlan.Disturbance.VOTER_RESTARTS;
         return commitIndex()
-                - healthy.stream()
-                        .mapToLong(node -> status(node).log().flushedIndex())
-                        .min()
-                        .orElseThrow();
+                - (allRun ? cluster.nodes() : healthy)
+                        .stream()
+                                .mapToLong(node -> status(node).log().flushedIndex())
+                                .min()
+                                .orElseThrow();
     }
 
     private long measure(String phase) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.simulation.LoadPlan.Calls;
 import io.ngrid.simulation.LoadPlan.Disturbance;
+import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,13 +145,39 @@ class LoadTest {
                 Disturbance.ONE_LINK_BREAKS));
     }
 
+    /** A node whose share collapses refuses calls that it has admitted. With windows that double, that happens in half of these runs. */
+    @Test
+    @Tag("proof")
+    void competingNodesChangeTheirSharesGradually() {
+        assertThat(LongStream.rangeClosed(1, 30)
+                        .mapToObj(seed -> new LoadPlan(
+                                seed,
+                                3,
+                                3,
+                                Calls.OFFERS,
+                                4 << 10,
+                                Bandwidth.UNLIMITED,
+                                2 << 20,
+                                MILLI,
+                                30 * MILLI,
+                                10,
+                                true,
+                                Disturbance.NONE))
+                        .map(plan -> LoadSimulation.run(plan, Components.real(), null)
+                                .message())
+                        .filter(Objects::nonNull))
+                .allMatch(message -> message.contains("calls fail although their callers can be blocked"))
+                .hasSizeLessThanOrEqualTo(2);
+    }
+
     /** Slow links with a long delay, windows of one element, and saturated disks that overtake each other. */
     @ParameterizedTest
     @ValueSource(
             longs = {
                 920_040, 920_140, 920_336, 920_476, 920_532, 921_012, 921_128, 921_204, 2_300_028, 2_300_376, 3_000_012,
                 4_000_044, 4_000_668, 4_001_532, 5_000_596, 5_001_140, 6_000_292, 6_000_408, 7_100_024, 7_100_344,
-                7_200_452, 7_200_484, 7_500_004, 7_500_044, 7_500_104, 7_500_804, 7_600_748, 7_700_104
+                7_200_452, 7_200_484, 7_500_004, 7_500_044, 7_500_104, 7_500_804, 7_600_748, 7_700_104, 9_100_092,
+                9_100_240, 9_100_584, 9_101_264, 9_101_612
             })
     @Tag("proof")
     void progressesInRareCombinations(long seed) {

@@ -109,6 +109,9 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
                 && (reachable != null || unavailableReason.equals(reason))
                 && !(inService && outOfService);
         if (!unchanged) {
+            if (node.self().node().equals(leader) && !leader.equals(reachable)) {
+                proxy.onLeadershipLost();
+            }
             leader = reachable;
             epoch = newEpoch;
             generation = newGeneration;

@@ -115,6 +115,10 @@ final class CallWindow {
         chargedBytes -= call.chargedBytes;
     }
 
+    void restart() {
+        window.restart();
+    }
+
     void releaseAll() {
         chargedBytes = 0;
     }

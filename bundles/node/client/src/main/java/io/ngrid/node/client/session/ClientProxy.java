@@ -264,6 +264,12 @@ public final class ClientProxy {
         flush();
     }
 
+    /** The answers of this node as the leader have crossed no link, so their windows would flood a slow one [R8]. */
+    public void onLeadershipLost() {
+        reads.flow.restart();
+        writes.restartConsumerWindow();
+    }
+
     /** Reports whether enough voters are available for writes, which a leader alone does not imply [E5]. Idempotent. */
     public void onQuorum(boolean available) {
         if (available && !hasQuorum) {

@@ -59,6 +59,10 @@ final class WritePipeline {
         return write.consumes() ? consumerFlow : flow;
     }
 
+    void restartConsumerWindow() {
+        consumerFlow.restart();
+    }
+
     /** Switches to a new session. Nothing may be in flight; queued writes carry over. */
     void startSession(UUID newSession) {
         if (window.size() > 0) {
