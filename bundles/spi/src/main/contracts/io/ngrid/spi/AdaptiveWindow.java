@@ -41,7 +41,7 @@ public final class AdaptiveWindow {
 
     /**
      * Their window then grows only by its size divided by this in a round trip. Otherwise it takes the share of the other nodes before those
-     * can react, or overshoots while one follower falls behind. At 4, {@code LoadTest.competingNodesChangeTheirSharesGradually} fails.
+     * can react, or overshoots while one follower falls behind. At 1, {@code LoadTest.competingNodesChangeTheirSharesGradually} fails.
      */
     private static final int SLOW_GROWTH_DIVISOR = 8;
 
