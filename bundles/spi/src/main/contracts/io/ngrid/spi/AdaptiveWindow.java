@@ -45,6 +45,9 @@ public final class AdaptiveWindow {
      */
     private static final int SLOW_GROWTH_DIVISOR = 8;
 
+    /** A window is small up to this multiple of its minimum, or two items. At 1, the load run of seed 5000596 uses too little of its disks. */
+    private static final int SMALL_WINDOW_MINIMA = 4;
+
     private final long minBytes;
     private final long maxBytes;
     private final long minTargetNanos;
@@ -151,8 +154,9 @@ public final class AdaptiveWindow {
         long targetNanos = targetNanos();
         long sustainable = (long) ((double) inFlight * targetNanos / Math.max(1, latencyNanos));
         // Bursts of data or of acknowledgements overstate the rate, so the limit at most doubles in a round trip.
-        // A single item in flight leaves each link idle in turn, so the second one is always admitted quickly.
-        long growth = latencyNanos > slowNanos && limit > bytes ? bytes / SLOW_GROWTH_DIVISOR : bytes;
+        // A small window leaves links idle in turn, and shares too few fsyncs, so it always grows quickly.
+        boolean isSmall = limit <= Math.max(2 * bytes, SMALL_WINDOW_MINIMA * minBytes);
+        long growth = latencyNanos > slowNanos && !isSmall ? bytes / SLOW_GROWTH_DIVISOR : bytes;
         long next = Math.min(sustainable, Math.min(limit + growth, 2 * inFlight));
         if (latencyNanos <= targetNanos) {
             next = Math.max(limit, next);
