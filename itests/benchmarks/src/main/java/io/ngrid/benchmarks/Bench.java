@@ -10,6 +10,7 @@ import io.ngrid.benchmarks.peers.RatioPlot;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
 import io.ngrid.benchmarks.shaped.ShapedBench;
+import io.ngrid.benchmarks.shaped.SharePlot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class Bench {
               scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the
                            full size, where --quick stops
               failover     measure how long callers wait after the leader is killed
-              plot         draw the ratios of a file such as peers.tsv, which peers writes
+              plot         draw a file such as peers.tsv or shaped.tsv, which those benchmarks write
               --quick      short rounds, small sizes and a short warm-up, to test the set-up
               --only TEXT  selects the systems and rows whose name contains TEXT; may be repeated
               --skip TEXT  omits the systems and rows whose name contains TEXT; may be repeated
@@ -104,7 +105,9 @@ public final class Bench {
             return;
         }
         if (remaining.size() == 2 && remaining.get(0).equals("plot")) {
-            System.out.println("bench: " + RatioPlot.draw(Path.of(remaining.get(1))));
+            Path data = Path.of(remaining.get(1));
+            boolean isShaped = Files.readString(data).startsWith(SharePlot.HEADING);
+            System.out.println("bench: " + (isShaped ? SharePlot.draw(data) : RatioPlot.draw(data)));
             return;
         }
         if (remaining.equals(List.of("scale"))) {

@@ -128,6 +128,11 @@ public final class Plot {
         save(charts, PANEL_SIZE, PANEL_SIZE, file);
     }
 
+    /** The SVG file with the name of a data file. */
+    public static Path beside(Path data) {
+        return data.resolveSibling(String.valueOf(data.getFileName()).replaceFirst("(\\.tsv)?$", ".svg"));
+    }
+
     /** Gives a chart the appearance of those in the manual. */
     public static void applyStyle(XYChart chart) {
         chart.getStyler().setChartBackgroundColor(Color.WHITE);

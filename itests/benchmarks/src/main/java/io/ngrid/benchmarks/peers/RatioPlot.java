@@ -102,7 +102,7 @@ public final class RatioPlot {
             median.setLineColor(color);
             median.setShowInLegend(first);
         }
-        Path plot = file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("(\\.tsv)?$", ".svg"));
+        Path plot = Plot.beside(file);
         Plot.save(List.of(chart), 820, 130 + 34 * rows.size(), plot);
         return plot;
     }

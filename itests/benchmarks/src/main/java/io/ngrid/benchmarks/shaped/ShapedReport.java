@@ -1,17 +1,13 @@
 package io.ngrid.benchmarks.shaped;
 
-import io.ngrid.benchmarks.Plot;
 import io.ngrid.benchmarks.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
@@ -63,7 +59,7 @@ final class ShapedReport {
                 "elections",
                 "on leader",
                 "CPU %");
-        Map<String, Map<String, Map<Double, Double>>> panels = new LinkedHashMap<>();
+        List<String> plotted = new ArrayList<>(List.of(SharePlot.HEADING));
         points.sort(Comparator.comparing(
                 Point::series, Comparator.comparingInt(Series::megabits).thenComparing(Series::kind)));
         for (Point point : points) {
@@ -78,16 +74,13 @@ final class ShapedReport {
                     point.leads ? "yes" : "no",
                     String.valueOf(Math.round(100 * point.busy)));
             if (point.step != Step.SELF_LIMITED) {
-                panels.computeIfAbsent(point.series.megabits() + " Mbit/s", key -> new LinkedHashMap<>())
-                        .computeIfAbsent(point.series.kind().title, key -> new TreeMap<>())
-                        .put(100 * point.step.load, point.percent());
+                plotted.add(point.series.megabits() + " Mbit/s\t" + point.series.kind().title + "\t"
+                        + Math.round(100 * point.step.load) + "\t" + Math.round(point.percent()));
             }
         }
         String text = header + "\n\n" + table + String.join("", notes);
         Files.writeString(out.resolve("shaped.md"), text);
-        Plot.writeLines(
-                "offered, % of the leader's port",
-                "completed, % of the leader's port", panels, out.resolve("shaped.svg"));
+        SharePlot.draw(Files.write(out.resolve("shaped.tsv"), plotted));
         return text;
     }
 }

@@ -57,6 +57,7 @@ class ShapedBenchTest {
         assertThat(report.save("", directory))
                 .containsIgnoringWhitespaces(
                         "| NGrid, 100 Mbit/s | 10.0 x | 81.10 | 85 | 1 + 4 | 2 + 5 | 3 + 6 | yes | 50 |");
+        assertThat(directory.resolve("shaped.tsv")).content().contains("100 Mbit/s\tNGrid\t1000\t85");
         assertThat(directory.resolve("shaped.svg")).content().contains("<svg");
     }
 
