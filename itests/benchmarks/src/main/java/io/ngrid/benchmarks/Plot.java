@@ -110,14 +110,13 @@ public final class Plot {
                     .build();
             applyStyle(chart);
             chart.getStyler().setXAxisLogarithmic(true);
-            chart.getStyler().setXAxisLogarithmicDecadeOnly(false);
             chart.getStyler().setXAxisDecimalPattern("0");
-            chart.getStyler().setXAxisLabelRotation(90);
             chart.getStyler().setYAxisMin(0.0);
             chart.getStyler().setYAxisMax(max);
-            chart.getStyler().setLegendPosition(LegendPosition.InsideSW);
             chart.getStyler().setLegendLayout(LegendLayout.Vertical);
-            lines.forEach((name, points) -> {
+            // The legends have equal heights if each lists all lines, so an absent line has a point without a value.
+            names.forEach(name -> {
+                Map<Double, Double> points = lines.getOrDefault(name, Map.of(100.0, Double.NaN));
                 XYSeries line = chart.addSeries(name, List.copyOf(points.keySet()), List.copyOf(points.values()));
                 Color color = COLORS.get(names.indexOf(name) % COLORS.size());
                 line.setLineColor(color);
@@ -125,7 +124,7 @@ public final class Plot {
             });
             charts.add(chart);
         });
-        save(charts, PANEL_SIZE, PANEL_SIZE, file);
+        save(charts, PANEL_SIZE, PANEL_SIZE + 22 * names.size(), file);
     }
 
     /** The SVG file with the name of a data file. */
