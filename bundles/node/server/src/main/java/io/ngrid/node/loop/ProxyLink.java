@@ -109,7 +109,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
                 && (reachable != null || unavailableReason.equals(reason))
                 && !(inService && outOfService);
         if (!unchanged) {
-            if (node.self().node().equals(leader) && !leader.equals(reachable)) {
+            if (node.self().node().equals(leader) && !node.self().node().equals(reachable)) {
                 proxy.onLeadershipLost();
             }
             leader = reachable;
