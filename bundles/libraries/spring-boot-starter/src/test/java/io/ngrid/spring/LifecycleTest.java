@@ -257,6 +257,13 @@ class LifecycleTest {
         }
     }
 
+    /** The test closes this node, so the context must not. */
+    private Consumer<GenericApplicationContext> workerOn(TestNode own) {
+        return worker(events::add)
+                .andThen(
+                        beans -> beans.registerBean(NGridNode.class, own::node, bean -> bean.setDestroyMethodName("")));
+    }
+
     @Test
     void aValueThatTheClusterDoesNotHaveIsReportedUntilItIsApplied() {
         QueueSettings mail = QueueSettings.of("mail", "string");
@@ -264,12 +271,7 @@ class LifecycleTest {
             own.node()
                     .queue(mail.with(mail.deliveries().withOption("delivery.rate", "5/1s")), Codecs.string())
                     .add("first");
-            try (var context = run(
-                    worker(events::add)
-                            .andThen(beans -> beans.registerBean(
-                                    NGridNode.class, own::node, bean -> bean.setDestroyMethodName(""))),
-                    "ngrid.queue.mail.delivery.rate=1/1s",
-                    WORKER)) {
+            try (var context = run(workerOn(own), "ngrid.queue.mail.delivery.rate=1/1s", WORKER)) {
                 GridLifecycle lifecycle = context.getBean(GridLifecycle.class);
                 await().until(() -> lifecycle.check().summary().equals("refused, see the log: ngrid.queue.mail"));
 
@@ -285,12 +287,7 @@ class LifecycleTest {
         try (TestNode own = TestNode.start()) {
             DistributedQueue<String> mail = own.queue("mail", Codecs.string());
             mail.add("first");
-            try (var context = run(
-                    worker(events::add)
-                            .andThen(beans -> beans.registerBean(
-                                    NGridNode.class, own::node, bean -> bean.setDestroyMethodName(""))),
-                    "ngrid.queue.mail.dead.letters=mail.dlq",
-                    WORKER)) {
+            try (var context = run(workerOn(own), "ngrid.queue.mail.dead.letters=mail.dlq", WORKER)) {
                 GridLifecycle lifecycle = context.getBean(GridLifecycle.class);
 
                 await().until(() -> lifecycle.check().summary().matches("in effect|refused.*"));
@@ -333,12 +330,7 @@ class LifecycleTest {
     void aRefusedDeclarationDoesNotHoldUpTheWorkers() {
         try (TestNode own = TestNode.start()) {
             own.queue("mail", Codecs.bytes());
-            try (var context = run(
-                    worker(events::add)
-                            .andThen(beans -> beans.registerBean(
-                                    NGridNode.class, own::node, bean -> bean.setDestroyMethodName(""))),
-                    "ngrid.queue.mail.codec=string",
-                    WORKER)) {
+            try (var context = run(workerOn(own), "ngrid.queue.mail.codec=string", WORKER)) {
                 orders(context).add("order");
 
                 await().until(() -> events.contains("order"));
