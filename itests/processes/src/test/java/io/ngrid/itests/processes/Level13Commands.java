@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -26,14 +25,16 @@ final class Level13Commands {
         switch (command[0]) {
             case "stock-dialects" -> new DialectFixture(node, command[1]).write();
             case "stock-dropped" -> new DialectFixture(node, command[1]).writeDroppedOccurrence();
-            case "probe-dialects" -> {
-                List<String> lines = new ArrayList<>(DialectFixture.probe(node));
-                lines.addAll(Level12Commands.probe(node));
-                Files.write(Path.of(command[1]), lines);
-            }
+            case "probe-dialects" -> Files.write(Path.of(command[1]), probe(node));
             case "stock-damage" -> new DamageFixture(node).write(command[1]);
             case "probe-damage" -> Files.write(Path.of(command[1]), new DamageFixture(node).probe());
-            default -> throw new IllegalArgumentException(Arrays.toString(command));
+            default -> Level14Commands.run(node, command);
         }
+    }
+
+    static List<String> probe(NGridNode node) throws InterruptedException {
+        List<String> lines = new ArrayList<>(DialectFixture.probe(node));
+        lines.addAll(Level12Commands.probe(node));
+        return lines;
     }
 }

@@ -61,7 +61,8 @@ import java.util.function.Supplier;
  * </pre>
  *
  * <p>Ledgers have the demo's format. {@link Level5Commands}, {@link Level9Commands}, {@link Level10Commands},
- * {@link Level11Commands}, {@link Level12Commands}, {@link Level13Commands}, {@link HoldCommands} and {@link LockCommands} have more commands.
+ * {@link Level11Commands}, {@link Level12Commands}, {@link Level13Commands}, {@link Level14Commands}, {@link HoldCommands} and
+ * {@link LockCommands} have more commands.
  */
 public final class PlainNode {
     private static final String QUEUE = "orders";

@@ -194,7 +194,8 @@ final class PlainProcess {
             case LEVEL_10 -> "probe-messaging";
             case LEVEL_11 -> "probe-gateway";
             case LEVEL_12 -> "probe-coordination";
-            case LEVEL_13, CURRENT -> "probe-dialects";
+            case LEVEL_13 -> "probe-dialects";
+            case LEVEL_14, CURRENT -> "probe-limits";
         };
         query(command + " " + file);
         return Files.readAllLines(file);

@@ -31,10 +31,12 @@ enum Release {
     /** Release 1.9.0, commit 8f113909e. */
     LEVEL_12("level-12-8f113909e", 12),
     /** Release 1.10.0, commit 458b300d5. */
-    LEVEL_13("level-13-458b300d5", 13);
+    LEVEL_13("level-13-458b300d5", 13),
+    /** Release 1.11.0, commit b15f1c1af. */
+    LEVEL_14("level-14-b15f1c1af", 14);
 
     /** The release before this build. Its level may equal that of this build. */
-    static final Release LAST = LEVEL_13;
+    static final Release LAST = LEVEL_14;
 
     private final String fixtures;
     private final int level;

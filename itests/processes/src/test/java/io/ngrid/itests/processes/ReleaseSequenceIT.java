@@ -51,7 +51,7 @@ class ReleaseSequenceIT {
     }
 
     static Stream<Release> recentReleases() {
-        return Stream.of(Release.LEVEL_12, Release.LAST);
+        return Stream.of(Release.LEVEL_12, Release.LEVEL_13, Release.LAST);
     }
 
     @BeforeEach

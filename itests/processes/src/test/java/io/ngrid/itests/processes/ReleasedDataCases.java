@@ -39,7 +39,7 @@ abstract class ReleasedDataCases {
     @RegisterExtension
     final PlainCluster one = PlainCluster.of(1);
 
-    private final Release release;
+    final Release release;
 
     ReleasedDataCases(Release release) {
         this.release = release;

@@ -38,8 +38,8 @@ class RollingUpgradeIT {
 
     /** This upgrade raises the level, even while the last release has that of this build. */
     @Test
-    void noCallFailsDuringUpgradeFromLevel12() throws IOException {
-        upgradeAndRollBack(Release.LEVEL_12);
+    void noCallFailsDuringUpgradeFromLevel13() throws IOException {
+        upgradeAndRollBack(Release.LEVEL_13);
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class RollingUpgradeIT {
     }
 
     static Set<Release> earlierReleases() {
-        return EnumSet.complementOf(EnumSet.of(Release.CURRENT, Release.LAST, Release.LEVEL_12));
+        return EnumSet.complementOf(EnumSet.of(Release.CURRENT, Release.LAST, Release.LEVEL_13));
     }
 
     private void upgradeAndRollBack(Release old) throws IOException {
@@ -118,6 +118,11 @@ class RollingUpgradeIT {
         }
         if (old.level() >= Release.LEVEL_13.level()) {
             cluster.node(number).query("stock-dialects " + prefix);
+        }
+        if (old.level() >= Release.LEVEL_14.level()) {
+            cluster.node(number).query("stock-limits " + prefix);
+            cluster.node(number).query("stock-declarations " + prefix);
+            cluster.node(number).query("repeat-declarations " + prefix);
         }
     }
 

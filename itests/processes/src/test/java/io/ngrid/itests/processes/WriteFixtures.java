@@ -71,6 +71,16 @@ class WriteFixtures {
         writeDamaged(Release.LEVEL_13);
     }
 
+    @Test
+    void level14() throws IOException {
+        writeWithTransfer(Release.LEVEL_14);
+    }
+
+    @Test
+    void level14Damaged() throws IOException {
+        writeDamaged(Release.LEVEL_14);
+    }
+
     /** A single node has no peer that could repair its elements. */
     private void writeDamaged(Release release) throws IOException {
         Path data = one.directory().resolve("node-1");
@@ -105,6 +115,7 @@ class WriteFixtures {
     /** A second node takes part until it has transferred the leadership, so that the log also has a planned transfer. */
     private void writeWithTransfer(Release release) throws IOException {
         boolean messaging = release.level() >= Release.LEVEL_10.level();
+        boolean limits = release.level() >= Release.LEVEL_14.level();
         two.startAll(release);
         two.awaitLevel(release.level());
         PlainProcess second = two.awaitLeader(2);
@@ -123,6 +134,9 @@ class WriteFixtures {
                     .anyMatch(file -> file.toString().endsWith(".body"));
         }
         stock(node, release, DeliveryFixture.TAIL);
+        if (limits) {
+            DeliveryFixture.PREFIXES.forEach(prefix -> node.query("repeat-declarations " + prefix));
+        }
         node.query("stock-changed changed");
         second.query("deadlines changed-transfer node-1");
         node.query("outlast changed-transfer");
@@ -131,7 +145,13 @@ class WriteFixtures {
         two.forget(second);
         node.query("deadlines changed-restart");
         node.kill();
+        if (limits) {
+            two.withHeap("128m"); // so that the shared bodies are too large for one poll
+        }
         started(two, release).query("outlast changed-restart");
+        if (limits) {
+            two.node(1).query("return-poll checkpoint-shared");
+        }
         if (messaging) {
             two.node(1).query("outlast-temporary " + DeliveryFixture.TAIL);
         }
@@ -154,6 +174,10 @@ class WriteFixtures {
     private static void stock(PlainProcess node, Release release, String prefix) {
         node.query("stock " + prefix);
         node.query("stock-options " + prefix);
+        if (release.level() >= Release.LEVEL_14.level()) {
+            node.query("stock-limits " + prefix);
+            node.query("stock-declarations " + prefix);
+        }
         if (release.level() >= Release.LEVEL_13.level()) {
             node.query("stock-dialects " + prefix);
         }
