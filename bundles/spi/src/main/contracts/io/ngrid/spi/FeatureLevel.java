@@ -190,8 +190,11 @@ public final class FeatureLevel {
     /** The queue settings {@code in.flight.max} and {@code delivery.rate}. */
     public static final int DELIVERY_LIMITS = 14;
 
+    /** The cluster records what files and programs declare, and applies a declaration only if it is an edit. */
+    public static final int DECLARATIONS = 15;
+
     /** The highest level that this version supports. */
-    public static final int LATEST = 14;
+    public static final int LATEST = 15;
 
     private FeatureLevel() {}
 
