@@ -78,14 +78,19 @@ public interface DistributedTopic<E> {
     AtomicPart publishing(E element, OfferOptions options);
 
     /**
-     * Creates the durable subscription {@code TOPIC.NAME} unless it exists, and sets its filter. It gets every later
+     * Creates the durable subscription {@code TOPIC.NAME} unless it exists, and declares its filter. It gets every later
      * publication that matches, until {@link NGridNode#deleteQueue} deletes it. Its other settings are those of any
      * queue.
+     *
+     * <p>The filter applies if the program has changed it, as with {@link NGridNode#queue(QueueSettings, Codec)}. An
+     * instance that repeats its filter at each start undoes neither an operator's change nor that of a newer instance.
+     * If a running program subscribes again with another filter, that one always applies.
      *
      * @param name the name of the subscription
      * @param filter the publications that enter it, or {@link HeaderFilter#ALL}
      * @return the queue of the subscription
-     * @throws ConfigurationException if that queue exists with another codec, or subscribes to another topic
+     * @throws ConfigurationException if that queue exists with another codec, subscribes to another topic, or has no
+     *     topic and has held an element
      */
     DistributedQueue<E> subscribe(String name, HeaderFilter filter);
 

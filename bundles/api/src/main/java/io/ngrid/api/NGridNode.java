@@ -112,9 +112,11 @@ public interface NGridNode extends AutoCloseable {
      * Returns a handle for a queue, which is created with the given settings if it does not exist.
      *
      * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the queue exists with a different codec or different classes. A different
-     * capacity, full policy or delivery setting only logs a warning, and the queue keeps its existing values; use
-     * {@link #changeQueue} to change them.
+     * {@link ConfigurationException} if the queue exists with a different codec or different classes.
+     *
+     * <p>The other settings are a declaration. A value applies to an existing queue if the program has changed it, and
+     * has no effect if the program only repeats it, so a restart undoes no {@link #changeQueue}. A setting that is
+     * unset changes nothing. The capacity and the full policy are declared together, unless both are the defaults.
      *
      * @param settings the settings; their codec name takes precedence over {@code codec.name()}
      * @param codec the codec for the elements
@@ -145,8 +147,8 @@ public interface NGridNode extends AutoCloseable {
      * Returns a handle for a map, which is created with the given settings if it does not exist.
      *
      * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the map exists with different codecs or different classes. A map that has a
-     * time to live keeps it; use {@link #changeMap} to change it.
+     * {@link ConfigurationException} if the map exists with different codecs or different classes. Its time to
+     * live is a declaration, as in {@link #queue(QueueSettings, Codec)}.
      *
      * @param settings the settings
      * @param keys the codec for the keys

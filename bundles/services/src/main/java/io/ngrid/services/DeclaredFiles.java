@@ -4,12 +4,14 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.MergedDeclarations;
 import io.ngrid.spi.settings.RefusedFiles;
+import io.ngrid.spi.settings.SettingsTable;
+import java.io.File;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Dictionary;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.cm.ManagedService;
@@ -27,18 +29,22 @@ import org.slf4j.LoggerFactory;
 abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredFiles.class);
 
+    /** A half-written file is often valid, so a file counts only when it has been unchanged for this time. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+
+    private static final Duration RECHECK_TIME = Duration.ofSeconds(1);
+
     private final String pid;
     private final GridObjects<S> objects;
-    private final Function<ConfigFile, S> parser;
     private final RefusedFiles refused;
     private final Map<String, Runnable> retractions = new HashMap<>();
     private final Map<String, ConfigFile> rejected = new TreeMap<>();
     private final Map<String, ConfigFile> merged = new HashMap<>();
+    private final Map<String, ConfigFile> unsettled = new HashMap<>();
 
-    DeclaredFiles(String pid, GridObjects<S> objects, Function<ConfigFile, S> parser, RefusedFiles refused) {
+    DeclaredFiles(String pid, GridObjects<S> objects, RefusedFiles refused) {
         this.pid = pid;
         this.objects = objects;
-        this.parser = parser;
         this.refused = refused;
     }
 
@@ -60,19 +66,62 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
     public final synchronized void updated(String file, Dictionary<String, ?> properties) {
         Map<String, Object> map = new TreeMap<>();
         Collections.list(properties.keys()).forEach(key -> map.put(key, properties.get(key)));
-        read(file, new ConfigFile(map));
+        ConfigFile content = new ConfigFile(map);
+        unsettled.remove(file);
+        if (mayBeHalfWritten(file, content)) {
+            unsettled.put(file, content);
+            awaitSettled(file, content);
+        }
+        read(file, content);
         retryRejected(); // this file may have released a name
     }
 
-    /** An invalid file changes nothing. One with several declarations changes nothing in the cluster. */
+    /** The time of a file that is in use proves nothing, because Karaf may have read it before a copy restored an old time. */
+    boolean mayBeHalfWritten(String file, ConfigFile content) {
+        return content.source().endsWith(".cfg")
+                && (retractions.containsKey(file)
+                        || System.currentTimeMillis() - modified(content) < SETTLE_TIME.toMillis());
+    }
+
+    private static long modified(ConfigFile content) {
+        return new File(content.source()).lastModified();
+    }
+
+    private void awaitSettled(String file, ConfigFile content) {
+        long modified = modified(content);
+        objects.later(SETTLE_TIME, () -> settle(file, content, modified));
+    }
+
+    private synchronized void settle(String file, ConfigFile content, long modified) {
+        if (unsettled.get(file) != content) {
+            return;
+        }
+        if (modified(content) == modified) {
+            unsettled.remove(file);
+            read(file, content);
+            retryRejected();
+        } else {
+            awaitSettled(file, content);
+        }
+    }
+
+    /** An invalid file changes nothing, nor does an edit before it has settled. A file with several declarations changes nothing in the cluster. */
     private void read(String file, ConfigFile content) {
         Runnable previous = retractions.get(file);
         boolean isMerged = isMerged(file, content);
         try {
-            S settings = parser.apply(content);
-            if (!isMerged || previous == null) {
-                retractions.put(
-                        file, objects.declare(settings, content.source(), completion(settings, content), !isMerged));
+            SettingsTable<S> table = objects.kind().table();
+            S settings = table.read(content);
+            boolean isSettled = !unsettled.containsKey(file);
+            if (previous == null || (isSettled && !isMerged)) {
+                FileVersion<S> version = new FileVersion<>(
+                        settings,
+                        table.keysIn(content),
+                        content.source(),
+                        completion(settings, content),
+                        !isMerged,
+                        isSettled);
+                retractions.put(file, objects.declare(version));
                 if (previous != null) {
                     previous.run(); // the previous declaration may have had a different name
                 }
@@ -97,7 +146,7 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
         MergedDeclarations.in(content).ifPresent(problem -> {
             LOG.warn("{}. Nothing is created or changed until each has its own file", problem);
             merged.put(file, content);
-            objects.later(() -> recheck(file, content));
+            objects.later(RECHECK_TIME, () -> recheck(file, content));
         });
         return merged.containsKey(file);
     }
@@ -111,7 +160,7 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
             read(file, content);
             retryRejected();
         } else {
-            objects.later(() -> recheck(file, content));
+            objects.later(RECHECK_TIME, () -> recheck(file, content));
         }
     }
 
@@ -127,6 +176,7 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
     @Override
     public final synchronized void deleted(String file) {
         merged.remove(file);
+        unsettled.remove(file);
         Runnable retraction = retractions.remove(file);
         if (retraction != null) {
             retraction.run();
@@ -140,5 +190,6 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
         retractions.values().forEach(Runnable::run);
         retractions.clear();
         merged.clear();
+        unsettled.clear();
     }
 }

@@ -3,6 +3,9 @@ package io.ngrid.services;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.api.consumer.SettingsDeclaration;
+import io.ngrid.spi.settings.SettingsDiff;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Objects;
@@ -35,9 +38,10 @@ final class GridObject<S> {
     private final ObjectKind<S> kind;
     private final String name;
     private final Supplier<String> namesake;
-    private @Nullable S declared;
+    private @Nullable FileVersion<S> declared;
     private boolean mayPropose = true;
-    private Supplier<@Nullable S> completion = () -> null;
+    private SettingsDeclaration declaration = SettingsDeclaration.NONE;
+    private @Nullable NGridNode declaredTo;
     private @Nullable S file;
     private @Nullable String source;
     private @Nullable S cluster;
@@ -82,10 +86,6 @@ final class GridObject<S> {
         return file != null;
     }
 
-    synchronized boolean isInCluster() {
-        return cluster != null;
-    }
-
     /** Whether it is declared or in the cluster. Takes no lock, because a queue and a topic ask this of each other. */
     boolean exists() {
         return effective != null;
@@ -101,30 +101,21 @@ final class GridObject<S> {
         return file != null
                 && mayPropose
                 && kind.topic(file) != null
-                && (cluster == null || kind.topic(cluster) == null)
+                && (cluster == null || (kind.topic(cluster) == null && (declaredTo == null || declaration.isPending())))
                 && conflict() == null;
     }
 
     /** Applies the settings of a file, replacing any earlier settings from the same file. */
-    void declare(S settings, String from) {
-        declare(settings, from, () -> settings, true);
-    }
-
-    /**
-     * Applies a file that takes some settings from its topic.
-     *
-     * @param completed supplies all settings, or null while the topic is unknown
-     * @param mayPropose false if the file must neither create nor change the object, and applies only where the cluster already agrees
-     */
-    synchronized void declare(S settings, String from, Supplier<@Nullable S> completed, boolean mayPropose) {
+    synchronized void declare(FileVersion<S> version) {
+        String from = version.source();
         if (source != null && !source.equals(from)) {
             throw new ConfigurationException(from + ": name = " + name + " is not allowed: the " + kind.label() + " "
                     + name + " is already declared in " + source);
         }
-        declared = settings;
-        this.mayPropose = mayPropose;
-        completion = completed;
-        file = completed.get();
+        declared = version;
+        mayPropose = version.mayPropose();
+        file = version.completed().get();
+        declaredTo = null;
         source = from;
         proposedTo = null;
         reconcile();
@@ -132,7 +123,7 @@ final class GridObject<S> {
 
     /** Updates the settings that the file takes from its topic. */
     synchronized void complete() {
-        S completed = completion.get();
+        S completed = declared == null ? null : declared.completed().get();
         if (!Objects.equals(completed, file)) {
             file = completed;
             proposedTo = null;
@@ -144,7 +135,8 @@ final class GridObject<S> {
     synchronized @Nullable String incomplete() {
         return declared == null || file != null
                 ? null
-                : source + ": topic " + kind.topic(declared) + " does not exist, so the queue cannot take its codec;"
+                : source + ": topic " + kind.topic(declared.settings())
+                        + " does not exist, so the queue cannot take its codec;"
                         + " declare or create the topic, or add its codec and classes to this file";
     }
 
@@ -155,10 +147,11 @@ final class GridObject<S> {
     }
 
     /** Removes the settings of a file, unless they have been replaced since. */
-    synchronized void retract(S settings) {
-        if (declared == settings) {
+    @SuppressWarnings("ReferenceEquality")
+    synchronized void retract(FileVersion<S> version) {
+        if (declared == version) {
             declared = null;
-            completion = () -> null;
+            withdraw();
             file = null;
             source = null;
             reconcile();
@@ -218,7 +211,7 @@ final class GridObject<S> {
             effective = new Effective<>(settings, fromFile);
             SettingsDiff diff = kind.differences(fromFile, settings);
             if (mayPropose && !diff.isEmpty()) {
-                difference = source + " differs from the cluster's settings, which take precedence: " + diff;
+                difference = source + " differs from the cluster's settings: " + diff;
                 LOG.warn("{}", Printable.of(difference));
             }
         } catch (ConfigurationException e) {
@@ -286,6 +279,30 @@ final class GridObject<S> {
         return settings;
     }
 
+    /**
+     * Gives the values of its file to a node, which applies those that are edits. A file that has not settled may only create the object.
+     *
+     * @param listed this node's settings for the object, or null
+     */
+    synchronized void declareTo(NGridNode node, @Nullable S listed) {
+        if (declared != null
+                && mayPropose
+                && node != declaredTo
+                && (declared.isSettled() || (listed == null && node.canServe()))) {
+            declaredTo = node;
+            if (node instanceof BundleAware aware) {
+                declaration = aware.declare(declared.settings(), declared.keys(), "file", declared.source());
+            }
+        }
+    }
+
+    /** Ends the declaration of its file. That changes nothing in the cluster. */
+    synchronized void withdraw() {
+        declaration.close();
+        declaration = SettingsDeclaration.NONE;
+        declaredTo = null;
+    }
+
     /** Records that the proposal failed or its node has gone away. */
     synchronized void resetProposal() {
         proposedTo = null;
@@ -304,7 +321,7 @@ final class GridObject<S> {
         published = properties;
     }
 
-    /** Describes the settings of its file that are not in effect; null if there are none. */
+    /** Describes the codecs and classes of its file that are not in effect; null if there are none. */
     @Nullable
     String difference() {
         return difference;

@@ -6,15 +6,13 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.settings.RefusedFiles;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
@@ -33,7 +31,6 @@ final class GridObjects<S> {
     private final Runnable refresh;
     private final RefusedFiles refused;
     private final Map<String, GridObject<S>> objects = new ConcurrentSkipListMap<>();
-    private final Queue<GridObject<S>> unsupported = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean retryPending = new AtomicBoolean();
     private final AtomicBoolean recheckPending = new AtomicBoolean();
     private volatile @Nullable GridObjects<?> similar;
@@ -59,19 +56,18 @@ final class GridObjects<S> {
      * @return an action that retracts the declaration unless it has been replaced
      * @throws io.ngrid.api.ConfigurationException if another file declares the same object
      */
-    Runnable declare(S settings, String source) {
-        return declare(settings, source, () -> settings, true);
-    }
-
-    /** See {@link GridObject#declare(Object, String, Supplier, boolean)}. */
-    Runnable declare(S settings, String source, Supplier<@Nullable S> completed, boolean mayPropose) {
-        GridObject<S> object = object(kind.name(settings));
-        object.declare(settings, source, completed, mayPropose);
+    Runnable declare(FileVersion<S> version) {
+        GridObject<S> object = object(kind.name(version.settings()));
+        object.declare(version);
         refresh.run();
         return () -> {
-            object.retract(settings);
+            object.retract(version);
             refresh.run();
         };
+    }
+
+    ObjectKind<S> kind() {
+        return kind;
     }
 
     /** Returns the names of the objects that are declared in files. */
@@ -84,10 +80,6 @@ final class GridObjects<S> {
 
     Collection<GridObject<S>> all() {
         return objects.values();
-    }
-
-    boolean isAnyInCluster() {
-        return objects.values().stream().anyMatch(GridObject::isInCluster);
     }
 
     /** Whether a declared topic or subscription has yet to be created. */
@@ -131,6 +123,13 @@ final class GridObjects<S> {
             objects.values().forEach(object -> object.refreshFrom(node, listed.get(object.name())));
         }
         serving = node != null && node.canServe();
+        for (GridObject<S> object : objects.values()) { // before a registration lets a component make its first call
+            if (node == null) {
+                object.withdraw();
+            } else {
+                object.declareTo(node, listed.get(object.name()));
+            }
+        }
         objects.values().forEach(this::reportConflict); // first, because a registration may wait for the cluster
         for (GridObject<S> object : objects.values()) {
             if (node == null) {
@@ -177,12 +176,9 @@ final class GridObjects<S> {
                     return;
                 }
                 kind.create(node, settings);
-                if (!kind.list(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
-                    if (kind.topic(settings) == null) {
-                        object.resetProposal();
-                    } else { // its topic's retries cause a refresh every second, and each proposal logs a warning
-                        unsupported.add(object);
-                    }
+                S created = kind.find(node, object.name());
+                if (!settings.equals(created)) { // not applied locally yet, or changed since
+                    object.resetProposal();
                     recheckLater();
                 }
             } catch (ConfigurationException e) {
@@ -222,16 +218,9 @@ final class GridObjects<S> {
         recheckLater();
     }
 
-    /** Lets the next refresh propose the subscriptions again that the cluster did not support. */
-    void retryUnsupported() {
-        for (GridObject<S> object = unsupported.poll(); object != null; object = unsupported.poll()) {
-            object.resetProposal();
-        }
-    }
-
-    /** Runs a task after a short delay. */
-    void later(Runnable task) {
-        proposals.scheduleRetry(task);
+    /** Runs a task after a delay. */
+    void later(Duration delay, Runnable task) {
+        proposals.schedule(delay, task);
     }
 
     private void retryLater() {
@@ -248,7 +237,6 @@ final class GridObjects<S> {
         if (recheckPending.compareAndSet(false, true)) {
             proposals.scheduleRecheck(() -> {
                 recheckPending.set(false);
-                retryUnsupported();
                 refresh.run();
             });
         }
@@ -256,6 +244,7 @@ final class GridObjects<S> {
 
     void close() {
         for (GridObject<S> object : objects.values()) {
+            object.withdraw();
             object.unpublish();
             refused.accept(id(object));
         }

@@ -201,9 +201,6 @@ public final class GridServices {
             registrar.execute(() -> {
                 refreshPending.set(false);
                 topics.refresh(context, nodes); // first, so that a topic's codec prevails over a subscription's
-                if (topics.isAnyInCluster()) { // so the cluster supports them now
-                    queues.retryUnsupported();
-                }
                 queues.refresh(context, nodes);
                 maps.refresh(context, nodes);
                 subscribers.forEach(TopicConsumer::wakeUp);

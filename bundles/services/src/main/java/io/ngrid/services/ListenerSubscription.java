@@ -1,18 +1,21 @@
 package io.ngrid.services;
 
+import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.api.consumer.SettingsDeclaration;
 import io.ngrid.spi.settings.ListenerSettings;
 import io.ngrid.spi.settings.Topics;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -26,27 +29,38 @@ final class ListenerSubscription {
     private final GridServices grid;
     private final ListenerSettings.Topic wanted;
     private final String source;
+    private final String declarer;
     private final Runnable onMissed;
     private final GridObject<TopicSettings> topic;
     private final DistributedTopic<Object> service;
     private final AtomicBoolean missed = new AtomicBoolean();
     private @Nullable TemporaryQueue<Object> temporary;
     private @Nullable DistributedQueue<Object> durable;
-    private boolean hasOwnFilter;
-    private boolean wasSubscribed;
+
+    // Guarded by this.
+    private SettingsDeclaration filter = SettingsDeclaration.NONE;
+    private @Nullable NGridNode declaredTo;
+    private boolean closed;
 
     /**
      * Creates an instance without contacting the cluster.
      *
      * @param source identifies the listener in messages
+     * @param declarer identifies it across restarts
      * @param onMissed runs when {@link #takeMissed} may have changed
      */
     @SuppressWarnings("unchecked")
     ListenerSubscription(
-            GridServices grid, ClientBundle client, ListenerSettings.Topic wanted, String source, Runnable onMissed) {
+            GridServices grid,
+            ClientBundle client,
+            ListenerSettings.Topic wanted,
+            String source,
+            String declarer,
+            Runnable onMissed) {
         this.grid = grid;
         this.wanted = wanted;
         this.source = source;
+        this.declarer = declarer;
         this.onMissed = onMissed;
         this.topic = grid.topics().object(wanted.name());
         this.service = (DistributedTopic<Object>) new GridServiceFactory(topic, grid.nodes()).serviceFor(client);
@@ -110,22 +124,19 @@ final class ListenerSubscription {
         return created.queue();
     }
 
-    /** As with a file, a queue that is deleted later is not recreated, but one that has lost its topic gets it again. */
+    /** As with a file, a queue that is deleted later is not recreated. One that has lost its topic gets it again only if it has never held an element. */
     private DistributedQueue<Object> ensureDurable(NGridNode node, String name) {
         GridObject<QueueSettings> queue = grid.queues().object(Topics.queueName(wanted.name(), name));
         QueueSettings stored = queue.clusterSettings();
         DistributedQueue<Object> current = durable;
         if (current == null || (stored != null && !isSubscribed(stored))) {
-            subscribe(node, queue, name);
+            subscribe(node, queue);
             current = current != null ? current : handler().topicSubscriptions().durable(queue.name());
             durable = current;
         } else if (stored == null) {
-            wasSubscribed = false;
             var unused = current.sizeAsLong(); // fails if it was deleted, which this node's list cannot prove
-        } else {
-            wasSubscribed = true;
-            checkFilter(stored);
         }
+        declareFilter(node, queue.name());
         return current;
     }
 
@@ -133,15 +144,17 @@ final class ListenerSubscription {
         return stored != null && wanted.name().equals(stored.deliveries().topic());
     }
 
-    private void checkFilter(QueueSettings stored) {
-        boolean own = filter(stored).equals(wanted.filter());
-        if (hasOwnFilter && !own) {
-            warnOfFilter(stored, "another listener or an operator has changed it, and the cluster's filter applies");
+    /** Even a listener without a filter declares that, because it may have had one before. */
+    private synchronized void declareFilter(NGridNode node, String queue) {
+        if (!closed && node != declaredTo && node instanceof BundleAware aware) {
+            QueueSettings filtered =
+                    QueueSettings.of(queue, "bytes").with(DeliverySettings.UNSET.withFilter(wanted.filter()));
+            filter = aware.declare(filtered, wanted.filter() == null ? List.of() : List.of("filter"), declarer, source);
+            declaredTo = node;
         }
-        hasOwnFilter = own;
     }
 
-    private void subscribe(NGridNode node, GridObject<QueueSettings> queue, String name) {
+    private void subscribe(NGridNode node, GridObject<QueueSettings> queue) {
         TopicSettings ofTopic = topic.effective().settings();
         queue.complete();
         queue.refreshFrom(node);
@@ -151,30 +164,17 @@ final class ListenerSubscription {
                 ? queue.effective().settings()
                 : QueueSettings.of(queue.name(), ofTopic.codec()).withClasses(ofTopic.classes());
         checkUsable(node, settings, ofTopic, stored != null);
-        HeaderFilter filter = wanted.filter();
-        boolean hadFilter = stored != null && stored.deliveries().filter() != null;
-        if (!isSubscribed(stored)) {
-            DeliverySettings subscribed = settings.deliveries().withTopic(wanted.name());
-            node.createQueue(ObjectKind.QUEUE.stored(
-                    settings.with(filter != null && !hadFilter ? subscribed.withFilter(filter) : subscribed)));
-            if (wasSubscribed) {
-                LOG.warn(
-                        "{} has subscribed queue {} to topic {} again; to end the subscription, first stop its listeners"
-                                + " in all containers",
-                        source,
-                        queue.name(),
-                        wanted.name());
-            }
-            CurrentNode.awaitCatalog(node);
-            queue.refreshFrom(node);
-        }
-        wasSubscribed = isSubscribed(queue.clusterSettings());
-        if (filter != null) {
-            var unused = service.subscribe(name, filter);
-            if (stored != null && hadFilter && !filter(stored).equals(filter)) {
-                warnOfFilter(stored, "this listener has replaced it, for all containers");
-            }
-        }
+        HeaderFilter ofQueue = settings.deliveries().filter();
+        DeliverySettings subscribed = settings.deliveries()
+                .withTopic(wanted.name())
+                .withFilter(wanted.filter() != null || stored != null ? wanted.filter() : ofQueue);
+        ((BundleAware) node).ensureSubscription(ObjectKind.QUEUE.stored(settings.with(subscribed)));
+        declareFilter(node, queue.name());
+        // A first call waits for the declaration, so that the filter applies before the listener counts as subscribed.
+        var unused = node.queue(QueueSettings.of(queue.name(), settings.codec()), Codecs.bytes())
+                .sizeAsLong();
+        CurrentNode.awaitCatalog(node);
+        queue.refreshFrom(node);
     }
 
     /** Rejects a queue that cannot become this subscription, without a request that the audit log would record at each retry. */
@@ -201,26 +201,16 @@ final class ListenerSubscription {
         }
     }
 
-    private static HeaderFilter filter(QueueSettings queue) {
-        return Objects.requireNonNullElse(queue.deliveries().filter(), HeaderFilter.ALL);
-    }
-
-    private void warnOfFilter(QueueSettings stored, String consequence) {
-        LOG.warn(
-                "{}: ngrid.filter = {} differs from the filter of queue {}, which is {}: {}",
-                source,
-                Printable.value(wanted.filter()),
-                stored.name(),
-                Printable.value(filter(stored)),
-                consequence);
-    }
-
     private RetryingInvocationHandler handler() {
         return (RetryingInvocationHandler) Proxy.getInvocationHandler(service);
     }
 
     /** Deletes a temporary subscription, also one that is being created. */
     void close() {
+        synchronized (this) {
+            closed = true;
+            filter.close();
+        }
         handler().release();
     }
 }

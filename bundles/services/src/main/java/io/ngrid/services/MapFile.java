@@ -2,7 +2,6 @@ package io.ngrid.services;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.spi.settings.RefusedFiles;
-import io.ngrid.spi.settings.Settings;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.cm.ManagedService;
 import org.osgi.service.cm.ManagedServiceFactory;
@@ -24,7 +23,7 @@ public final class MapFile extends DeclaredFiles<MapSettings> {
 
     @Activate
     public MapFile(BundleContext bundle, @Reference GridServices grid) {
-        super(PID, grid.maps(), Settings.MAP::read, new RefusedFiles(bundle));
+        super(PID, grid.maps(), new RefusedFiles(bundle));
     }
 
     @Deactivate

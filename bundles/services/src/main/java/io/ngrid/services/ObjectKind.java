@@ -15,8 +15,8 @@ import io.ngrid.api.TopicSettings;
 import io.ngrid.api.consumer.QueueDeletedException;
 import io.ngrid.spi.settings.ClassEntry;
 import io.ngrid.spi.settings.Setting;
-import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.SettingsDiff;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.SettingsTable.CodecKeys;
 import io.ngrid.spi.settings.Topics;
@@ -61,6 +61,10 @@ abstract class ObjectKind<S> {
         return table.name(settings);
     }
 
+    final SettingsTable<S> table() {
+        return table;
+    }
+
     final List<CodecKeys<S>> codecKeys() {
         return table.codecs();
     }
@@ -80,8 +84,8 @@ abstract class ObjectKind<S> {
     }
 
     /**
-     * Merges the settings of a file with those of the cluster. The cluster's take precedence, except that the file may
-     * extend a class list and specify optional settings that the cluster lacks.
+     * Merges the settings of a file with those of the cluster. The result has the cluster's values, and the file may
+     * extend a class list. The node applies the file's other values, if they are edits.
      *
      * @throws ConfigurationException if neither class list is a prefix of the other
      */
@@ -93,11 +97,6 @@ abstract class ObjectKind<S> {
                         .with(
                                 merged,
                                 merge(name(file), keys.classes(), keys.classes(file), keys.classes(cluster), source));
-            }
-        }
-        for (Setting<S, ?> setting : table.optional()) {
-            if (setting.role() == Role.OPTIONAL && setting.get(cluster) == null) {
-                merged = setting.with(merged, setting.get(file));
             }
         }
         return merged;
@@ -157,9 +156,9 @@ abstract class ObjectKind<S> {
                 + (classes.isEmpty() ? "" : " --classes '" + String.join(",", ClassEntry.stored(classes)) + "'");
     }
 
-    /** Returns the settings of the file that are not in effect. */
+    /** Returns the codecs and classes of the file that are not in effect. The node reports the other settings. */
     final SettingsDiff differences(S file, S effective) {
-        return SettingsDiff.of(table, file, effective);
+        return SettingsDiff.ofCodecs(table, file, effective);
     }
 
     /** Returns the settings as the cluster records them, without the class renames declared in the file. */

@@ -4,7 +4,6 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
-import io.ngrid.spi.settings.Settings;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -30,7 +29,7 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
 
     @Activate
     public QueueFile(BundleContext bundle, @Reference GridServices grid) {
-        super(PID, grid.queues(), Settings.QUEUE::read, new RefusedFiles(bundle));
+        super(PID, grid.queues(), new RefusedFiles(bundle));
         topics = grid.topics();
     }
 

@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
+import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.ListenerSettings;
 import java.util.Objects;
 import java.util.Set;
@@ -139,8 +140,15 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                 consume(running, settings, client);
                 return;
             }
-            TopicConsumer consumer =
-                    new TopicConsumer(grid, client, topic, settings.consumer(), running.listener, source, late);
+            TopicConsumer consumer = new TopicConsumer(
+                    grid,
+                    client,
+                    topic,
+                    settings.consumer(),
+                    running.listener,
+                    source,
+                    declarer(reference, running),
+                    late);
             if (replace(running, settings, consumer::start)) {
                 consumer.awaitSubscription();
             }
@@ -154,6 +162,12 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         } finally {
             checkQueue(running);
         }
+    }
+
+    /** The instances of a factory component differ in their PID. The name of a lambda's class ends with an address, which changes. */
+    private static String declarer(ServiceReference<?> reference, Running running) {
+        return "listener " + running.listener.getClass().getName().replaceFirst("\\$\\$.*", "") + " "
+                + ConfigFile.text(Objects.requireNonNullElse(reference.getProperty(Constants.SERVICE_PID), ""));
     }
 
     /** Starts a listener whose queue has appeared, and reports one that still waits. */

@@ -62,6 +62,7 @@ final class TopicConsumer implements QueueConsumer {
      * Creates a consumer that has not started.
      *
      * @param source identifies the listener in messages
+     * @param declarer identifies it across restarts
      * @param late whether the listener was registered earlier, and has not been subscribed all the time
      */
     TopicConsumer(
@@ -71,9 +72,10 @@ final class TopicConsumer implements QueueConsumer {
             ConsumerSettings settings,
             QueueListener<Object> listener,
             String source,
+            String declarer,
             boolean late) {
         this.grid = grid;
-        this.subscription = new ListenerSubscription(grid, client, topic, source, this::wakeUp);
+        this.subscription = new ListenerSubscription(grid, client, topic, source, declarer, this::wakeUp);
         this.settings = settings;
         this.listener = listener;
         this.source = source;

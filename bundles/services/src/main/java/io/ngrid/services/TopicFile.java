@@ -2,7 +2,6 @@ package io.ngrid.services;
 
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.RefusedFiles;
-import io.ngrid.spi.settings.Settings;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.cm.ManagedService;
 import org.osgi.service.cm.ManagedServiceFactory;
@@ -24,7 +23,7 @@ public final class TopicFile extends DeclaredFiles<TopicSettings> {
 
     @Activate
     public TopicFile(BundleContext bundle, @Reference GridServices grid) {
-        super(PID, grid.topics(), Settings.TOPIC::read, new RefusedFiles(bundle));
+        super(PID, grid.topics(), new RefusedFiles(bundle));
     }
 
     @Deactivate

@@ -3,8 +3,8 @@ package io.ngrid.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
-import io.ngrid.spi.settings.Settings;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Dictionary;
@@ -23,7 +23,12 @@ class DeclaredFilesTest {
     private final GridObjects<QueueSettings> queues =
             new GridObjects<>(ObjectKind.QUEUE, proposals, () -> {}, new RefusedFiles(context()));
     private final DeclaredFiles<QueueSettings> files =
-            new DeclaredFiles<>("io.ngrid.queue", queues, Settings.QUEUE::read, new RefusedFiles(context())) {};
+            new DeclaredFiles<>("io.ngrid.queue", queues, new RefusedFiles(context())) {
+                @Override
+                boolean mayBeHalfWritten(String file, ConfigFile content) {
+                    return false; // see EditedFilesTest
+                }
+            };
 
     @AfterEach
     void close() {

@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,7 @@ class GridObjectTest {
 
     @Test
     void clusterSettingsTakePrecedence() {
-        orders.declare(QueueSettings.of("orders", "string"), "a.cfg");
+        orders.declare(file(QueueSettings.of("orders", "string"), "a.cfg"));
         QueueSettings cluster = new QueueSettings("orders", "bytes", List.of(), 7, FullPolicy.DROP_OLDEST);
         node.queues.add(cluster);
 
@@ -36,7 +37,7 @@ class GridObjectTest {
 
     @Test
     void longerClassListExtendsClusterList() {
-        orders.declare(kryo("A", "B"), "a.cfg");
+        orders.declare(file(kryo("A", "B"), "a.cfg"));
         node.queues.add(kryo("A"));
         orders.refreshFrom(node);
 
@@ -49,7 +50,7 @@ class GridObjectTest {
 
     @Test
     void shorterClassListIsKeptForLocalCodec() {
-        orders.declare(kryo("A"), "a.cfg");
+        orders.declare(file(kryo("A"), "a.cfg"));
         node.queues.add(kryo("A", "B"));
         orders.refreshFrom(node);
 
@@ -59,7 +60,7 @@ class GridObjectTest {
 
     @Test
     void proposesRenamedClassUnderOldName() {
-        orders.declare(kryo("A = x.A", "B = x.B"), "a.cfg");
+        orders.declare(file(kryo("A = x.A", "B = x.B"), "a.cfg"));
         node.queues.add(kryo("A"));
         orders.refreshFrom(node);
 
@@ -69,7 +70,7 @@ class GridObjectTest {
 
     @Test
     void conflictingClassListReportsFirstDifference() {
-        orders.declare(kryo("A", "X"), "a.cfg");
+        orders.declare(file(kryo("A", "X"), "a.cfg"));
         node.queues.add(kryo("A", "B", "C"));
         orders.refreshFrom(node);
 
@@ -82,7 +83,7 @@ class GridObjectTest {
     /** A provisional single-node cluster is dropped when the node joins its configured cluster. */
     @Test
     void isProposedAgainInNewCluster() {
-        orders.declare(kryo("A"), "a.cfg");
+        orders.declare(file(kryo("A"), "a.cfg"));
         node.queues.add(kryo("A"));
         orders.refreshFrom(node);
         assertThat(pendingProposal(node)).isNull();
@@ -97,9 +98,9 @@ class GridObjectTest {
 
     @Test
     void rejectsSecondFileForSameQueue() {
-        orders.declare(kryo("A"), "a.cfg");
+        orders.declare(file(kryo("A"), "a.cfg"));
 
-        assertThatThrownBy(() -> orders.declare(kryo("A"), "b.cfg"))
+        assertThatThrownBy(() -> orders.declare(file(kryo("A"), "b.cfg")))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("b.cfg: name = orders")
                 .hasMessageContaining("a.cfg");
@@ -107,15 +108,15 @@ class GridObjectTest {
 
     @Test
     void clusterObjectSurvivesDeletionOfItsFile() {
-        QueueSettings settings = kryo("A");
-        orders.declare(settings, "a.cfg");
-        assertThat(orders.isInCluster()).isFalse();
+        FileVersion<QueueSettings> version = file(kryo("A"), "a.cfg");
+        orders.declare(version);
+        assertThat(orders.clusterSettings()).isNull();
         node.queues.add(kryo("A"));
         orders.refreshFrom(node);
-        orders.retract(settings);
+        orders.retract(version);
 
         assertThat(orders.isDeclared()).isFalse();
-        assertThat(orders.isInCluster()).isTrue();
+        assertThat(orders.clusterSettings()).isNotNull();
         assertThat(orders.effective().settings()).isEqualTo(kryo("A"));
     }
 
@@ -124,12 +125,12 @@ class GridObjectTest {
         node.queues.add(kryo("A"));
         orders.refreshFrom(node);
         orders.refreshFrom(new FakeNode((method, args) -> 0L));
-        assertThat(orders.isInCluster())
+        assertThat(orders.clusterSettings())
                 .as("after refreshing from a starting node")
-                .isTrue();
+                .isNotNull();
         node.queues.clear();
         orders.refreshFrom(node);
-        assertThat(orders.isInCluster()).isFalse();
+        assertThat(orders.clusterSettings()).isNull();
         assertThatThrownBy(orders::effective)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("queue orders was deleted");

@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -71,7 +72,7 @@ class GridObjectsTest {
         for (int i = 0; i < 100; i++) {
             QueueSettings settings = QueueSettings.of("queue-" + i, "string");
             node.queues.add(settings);
-            queues.declare(settings, i + ".cfg");
+            queues.declare(file(settings, i + ".cfg"));
         }
         refresh();
         refresh();
@@ -87,29 +88,25 @@ class GridObjectsTest {
         orders.refreshFrom(node);
         orders.refreshFrom(node, null);
 
-        assertThat(orders.isInCluster()).isTrue();
+        assertThat(orders.clusterSettings()).isNotNull();
     }
 
-    /** Below the feature level of topics, the node creates the queue without its topic, and warns each time. */
+    /** The topic is a declaration, which the node applies if it is an edit. */
     @Test
-    void unsupportedSubscriptionIsNotProposedAtEveryRefresh() {
+    void valuesOfAnExistingQueueAreNotProposed() {
         full.set(false);
         QueueSettings plain = QueueSettings.of("audit", "string");
         node.queues.add(plain);
-        queues.declare(plain.with(DeliverySettings.UNSET.withTopic("orders")), "audit.cfg");
+        queues.declare(file(plain.with(DeliverySettings.UNSET.withTopic("orders")), "audit.cfg"));
         refresh();
         refresh();
-        assertThat(node.calls).hasSize(1);
-
-        queues.retryUnsupported();
-        refresh();
-        assertThat(node.calls).hasSize(2);
+        assertThat(node.calls).isEmpty();
     }
 
     @Test
     void reportsDeclarationBeyondTheLimitUntilItFits() {
         QueueSettings orders = QueueSettings.of("orders", "string");
-        queues.declare(orders, "orders.cfg");
+        queues.declare(file(orders, "orders.cfg"));
         refresh();
         assertThat(services).contains("orders.cfg: the limit is 3");
 

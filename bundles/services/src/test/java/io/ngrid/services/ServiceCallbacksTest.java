@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -66,7 +67,7 @@ class ServiceCallbacksTest {
 
     private <S> GridServiceFactory factory(ObjectKind<S> kind, S settings) {
         GridObject<S> object = new GridObject<>(kind, kind.name(settings));
-        object.declare(settings, "test.cfg");
+        object.declare(file(settings, "test.cfg"));
         return new GridServiceFactory(object, nodes);
     }
 

@@ -1,11 +1,13 @@
 package io.ngrid.services;
 
+import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.settings.SettingsDiff;
 import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
@@ -25,20 +27,20 @@ class SettingsDiffTest {
     }
 
     private static <S> String differences(ObjectKind<S> kind, S file, S cluster) {
-        return kind.differences(file, kind.merge(file, cluster, "a.cfg")).toString();
+        return kind.differences(file, kind.merge(file, cluster, "a.cfg")).toString()
+                + SettingsDiff.ofValues(kind.table(), file(file, "a.cfg").keys(), file, cluster);
     }
 
     @Test
     void logsKeyBothValuesAndCommand() {
         GridObject<QueueSettings> orders = new GridObject<>(ObjectKind.QUEUE, "orders");
         FakeNode node = new FakeNode((method, args) -> 0L);
-        node.queues.add(queue(100, DeliverySettings.UNSET));
-        orders.declare(queue(500, DeliverySettings.UNSET), "a.cfg");
+        node.queues.add(ORDERS);
+        orders.declare(file(QueueSettings.of("orders", "bytes"), "a.cfg"));
 
         assertThat(LogCapture.during(() -> orders.refreshFrom(node)))
-                .contains(
-                        "a.cfg differs from the cluster's settings, which take precedence: capacity = 500 (cluster: 100);"
-                                + " to change the cluster: ngrid:queue-set --capacity 500 orders")
+                .contains("a.cfg differs from the cluster's settings: codec = bytes (cluster: string);"
+                        + " to change the cluster while the queue is empty: ngrid:queue-set --codec bytes orders")
                 .doesNotContain("Settings[");
     }
 
@@ -48,17 +50,17 @@ class SettingsDiffTest {
                 "orders",
                 "string",
                 List.of(),
-                Long.MAX_VALUE,
+                9,
                 FullPolicy.DROP_OLDEST,
                 new DeliverySettings(5, Duration.ofHours(36), 512L << 20, true, "failed"));
         QueueSettings cluster = queue(7, new DeliverySettings(0, Duration.ofSeconds(90), 1_000L, false, "orders.dlq"));
 
         assertThat(differences(ObjectKind.QUEUE, file, cluster))
-                .isEqualTo("capacity is not set (cluster: 7), capacity.bytes = 512MB (cluster: 1000),"
+                .isEqualTo("capacity = 9 (cluster: 7), capacity.bytes = 512MB (cluster: 1000),"
                         + " full.policy = drop-oldest (cluster: reject), element.ttl = 36h (cluster: 90s),"
                         + " max.deliveries = 5 (cluster: 0), dead.letters = failed (cluster: orders.dlq, which cannot be changed),"
                         + " order = strict (cluster: normal); to change the cluster: ngrid:queue-set"
-                        + " --capacity none --capacity-bytes 512MB --full-policy drop-oldest"
+                        + " --capacity 9 --capacity-bytes 512MB --full-policy drop-oldest"
                         + " --element-ttl 36h --max-deliveries 5 --order strict orders");
     }
 
@@ -81,8 +83,8 @@ class SettingsDiffTest {
     void ignoresUnsetSettings() {
         DeliverySettings all = new DeliverySettings(5, Duration.ofHours(1), 10L, true, "failed");
         assertThat(differences(ObjectKind.QUEUE, ORDERS, ORDERS.with(all))).isEmpty();
-        assertThat(differences(ObjectKind.QUEUE, ORDERS.with(all.withDeadLetters(null)), ORDERS))
-                .isEmpty(); // the cluster adopts it
+        assertThat(differences(ObjectKind.QUEUE, ORDERS, ORDERS.withCapacity(7)))
+                .isEmpty();
         assertThat(differences(ObjectKind.QUEUE, kryo("A = x.A", "B"), kryo("A")))
                 .isEmpty();
         assertThat(differences(ObjectKind.MAP, PRICES, PRICES.withTtl(Duration.ofHours(1))))

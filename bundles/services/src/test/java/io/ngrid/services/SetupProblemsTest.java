@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import static io.ngrid.services.QueueListenersTest.fake;
+import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -84,8 +85,8 @@ class SetupProblemsTest {
     }
 
     private Runnable declare(QueueSettings settings) {
-        Runnable retraction = grid.queues().declare(settings, "o.cfg");
-        eventually(() -> assertThat(grid.queues().object("o").isInCluster()).isTrue());
+        Runnable retraction = grid.queues().declare(file(settings, "o.cfg"));
+        eventually(() -> assertThat(grid.queues().object("o").clusterSettings()).isNotNull());
         return retraction;
     }
 

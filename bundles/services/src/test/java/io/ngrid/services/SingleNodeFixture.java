@@ -1,5 +1,7 @@
 package io.ngrid.services;
 
+import static io.ngrid.services.TestFiles.file;
+
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
@@ -77,7 +79,7 @@ final class SingleNodeFixture implements AutoCloseable {
     @SuppressWarnings("unchecked")
     <S, T> T service(ObjectKind<S> kind, String name, S settings) {
         GridObject<S> object = new GridObject<>(kind, name);
-        object.declare(settings, name + ".cfg");
+        object.declare(file(settings, name + ".cfg"));
         return (T) new GridServiceFactory(object, nodes)
                 .serviceFor(new ClientBundle("consumer", SingleNodeFixture.class.getClassLoader()));
     }

@@ -1,6 +1,7 @@
 package io.ngrid.services;
 
 import static io.ngrid.services.QueueListenersTest.fake;
+import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -174,13 +175,13 @@ class TopicListenersTest {
     /** Returns when a refresh that started after this call has ended. */
     private void awaitRefresh() {
         for (String name : List.of("first", "second")) {
-            grid.queues().declare(QueueSettings.of(name, "string"), name + ".cfg");
+            grid.queues().declare(file(QueueSettings.of(name, "string"), name + ".cfg"));
             await().atMost(Timeouts.HANG).until(() -> services.toString().contains("ngrid.queue=" + name));
         }
     }
 
     private void startWithTopic() {
-        grid.topics().declare(TopicSettings.of("orders", "string"), "orders.cfg");
+        grid.topics().declare(file(TopicSettings.of("orders", "string"), "orders.cfg"));
         startNode();
         queuesWhenReady.join();
     }
@@ -334,9 +335,9 @@ class TopicListenersTest {
 
     @Test
     void declaredSubscriptionsExistWithTheirFilesSettingsBeforeTheClusterIsReady() {
-        grid.topics().declare(TopicSettings.of("orders", "string"), "orders.cfg");
-        grid.queues().declare(QueueSettings.of("orders.billing", "string").withCapacity(7), "billing.cfg");
-        grid.queues().declare(subscription("audit", "string"), "audit.cfg");
+        grid.topics().declare(file(TopicSettings.of("orders", "string"), "orders.cfg"));
+        grid.queues().declare(file(QueueSettings.of("orders.billing", "string").withCapacity(7), "billing.cfg"));
+        grid.queues().declare(file(subscription("audit", "string"), "audit.cfg"));
         new Probe(Map.of("ngrid.subscription", "billing"));
 
         startNode();
@@ -351,12 +352,12 @@ class TopicListenersTest {
     void subscriptionFileWithAnotherCodecIsReportedUntilItIsCorrected() {
         startWithTopic();
 
-        grid.queues().declare(subscription("audit", "bytes"), "audit.cfg");
+        grid.queues().declare(file(subscription("audit", "bytes"), "audit.cfg"));
         await().atMost(Timeouts.HANG)
                 .until(() -> services.toString()
                         .contains("audit.cfg: a topic and its subscriptions must have the same codec"));
 
-        grid.queues().declare(subscription("audit", "string"), "audit.cfg");
+        grid.queues().declare(file(subscription("audit", "string"), "audit.cfg"));
         await().atMost(Timeouts.HANG)
                 .until(() -> topic().subscriptions().size() == 1
                         && !services.toString().contains("audit.cfg"));
@@ -496,7 +497,7 @@ class TopicListenersTest {
                 throw e.getCause();
             }
         });
-        grid.queues().declare(subscription("orders.late", "string").withCapacity(50), "late.cfg");
+        grid.queues().declare(file(subscription("orders.late", "string").withCapacity(50), "late.cfg"));
         Probe probe = new Probe(Map.of("ngrid.subscription", "late"));
         topic().publish("first");
 
@@ -528,7 +529,7 @@ class TopicListenersTest {
                 throw e.getCause();
             }
         });
-        grid.queues().declare(subscription("orders.filed", "string"), "filed.cfg");
+        grid.queues().declare(file(subscription("orders.filed", "string"), "filed.cfg"));
         Probe probe = new Probe(Map.of("ngrid.subscription", "billing"));
 
         grid.bindNode((NGridNode) lagging, Map.of());
@@ -589,7 +590,7 @@ class TopicListenersTest {
         node.createQueue(subscription("audit", "string"));
         node.deleteQueue("audit", true);
 
-        grid.queues().declare(subscription("audit", "string"), "audit.cfg");
+        grid.queues().declare(file(subscription("audit", "string"), "audit.cfg"));
 
         awaitRefusal("ngrid:queue-create --topic orders --codec string audit");
     }

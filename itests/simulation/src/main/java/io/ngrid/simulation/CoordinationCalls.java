@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Starts and tracks the calls of a {@link CoordinationWorkload}. */
+/** Starts and tracks the calls of a {@link CoordinationWorkload} or a {@link DeclarationWorkload}. */
 final class CoordinationCalls {
     private record Pending(SimulatedNode node, CompletableFuture<?> call) {}
 

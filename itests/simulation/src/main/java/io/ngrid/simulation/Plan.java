@@ -82,6 +82,7 @@ record Plan(
     static final long LAST_SEED_WITHOUT_BANDWIDTH = 900_000;
     static final long LAST_SEED_WITHOUT_HANDLES = 3_000_000;
     static final long LAST_SEED_WITHOUT_DELIVERY_LIMITS = 9_000_000;
+    static final long LAST_SEED_WITHOUT_DECLARATIONS = 10_000_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -193,6 +194,11 @@ record Plan(
     /** Whether clients also use counters, held entries, complete events and a schedule. */
     boolean hasCoordination() {
         return seed > LAST_SEED_WITHOUT_COORDINATION && hasKeysAndLocks();
+    }
+
+    /** Whether declarations and commands change the settings of a queue. */
+    boolean hasDeclarations() {
+        return seed > LAST_SEED_WITHOUT_DECLARATIONS && hasKeysAndLocks();
     }
 
     /** Whether applications run the state machine of held entries. */

@@ -120,6 +120,7 @@ public final class Simulation {
     private final @Nullable MessagingWorkload messaging;
     private final @Nullable SizeWorkload sizes;
     private final @Nullable CoordinationWorkload coordination;
+    private final @Nullable DeclarationWorkload declarations;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -178,6 +179,8 @@ public final class Simulation {
         sizes = plan.hasScaledLimits() ? new SizeWorkload(cluster, plan) : null;
         coordination =
                 plan.hasCoordination() && !options.noKeysAndLocks() ? new CoordinationWorkload(cluster, plan) : null;
+        declarations =
+                plan.hasDeclarations() && !options.noKeysAndLocks() ? new DeclarationWorkload(cluster, plan) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -276,6 +279,9 @@ public final class Simulation {
         }
         if (coordination != null) {
             coordination.start();
+        }
+        if (declarations != null) {
+            declarations.start();
         }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
@@ -435,6 +441,9 @@ public final class Simulation {
         if (coordination != null) {
             coordination.stop();
         }
+        if (declarations != null) {
+            declarations.stop();
+        }
         // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
         // timeout [S5].
         long turns = consumers == null
@@ -449,6 +458,7 @@ public final class Simulation {
                         && (keys == null || keys.pending() == 0)
                         && (sizes == null || sizes.pending() == 0)
                         && (coordination == null || coordination.pending() == 0)
+                        && (declarations == null || declarations.pending() == 0)
                         && (greedy == null || greedy.pending() == 0)
                         && (messaging == null || messaging.pending() == 0));
         if (messaging != null) {

@@ -1,6 +1,7 @@
 package io.ngrid.api.consumer;
 
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -8,12 +9,40 @@ import org.jspecify.annotations.Nullable;
 /** A node that attributes consumers and audit events to bundles. */
 public interface BundleAware {
     /**
-     * Returns the node as one bundle uses it.
+     * Returns the node as one bundle uses it. The settings with which it opens a queue, topic or map only create that object, and are no
+     * declaration.
      *
      * @param bundle the bundle's name, for display
      * @return a node that shares everything else with this one
      */
     NGridNode forBundle(String bundle);
+
+    /**
+     * Declares settings of a queue, topic or map, and replaces the previous declaration of the same source. The node sends it when the object
+     * exists, and reports it while it is not in effect. This method does not wait for the cluster.
+     *
+     * @param settings the settings of a queue, topic or map
+     * @param keys the keys that the source has. One that it no longer has is reset
+     * @param declarer identifies the source on this node, across restarts
+     * @param source names the source in messages
+     * @return the declaration
+     * @since 1.12
+     */
+    default SettingsDeclaration declare(Object settings, List<String> keys, String declarer, String source) {
+        return SettingsDeclaration.NONE;
+    }
+
+    /**
+     * Creates a durable subscription, or gives its topic and filter to a queue that has no topic and has never held an element. An existing
+     * subscription keeps its filter, except below feature level 15, which has no declarations.
+     *
+     * @param settings the settings of the queue, with a topic, and optionally a filter
+     * @throws io.ngrid.api.ConfigurationException if the queue exists and cannot become this subscription
+     * @since 1.12
+     */
+    default void ensureSubscription(QueueSettings settings) {
+        throw new UnsupportedOperationException("the node bundle is older than this one");
+    }
 
     /**
      * Waits a limited time until the node's lists of queues, topics and maps include every change that was acknowledged before this call.

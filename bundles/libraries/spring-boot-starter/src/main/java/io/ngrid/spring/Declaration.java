@@ -4,7 +4,6 @@ import io.ngrid.api.AmqpMessage;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecFactory;
 import io.ngrid.api.Codecs;
-import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -13,9 +12,9 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.json.JsonCodecFactory;
 import io.ngrid.spi.settings.ClassEntry;
-import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.SettingsTable.CodecKeys;
@@ -96,8 +95,13 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
     }
 
     /** Returns a handle without waiting for the cluster. */
-    Object open(NGridNode node) {
+    Object open(NGridNode declaring) {
         S stored = stored();
+        if (declaring instanceof BundleAware aware) {
+            List<String> keys = section.readFile(table::keysIn);
+            var unused = aware.declare(stored, keys, "properties", "the configuration of " + section);
+        }
+        NGridNode node = opener(declaring);
         if (stored instanceof QueueSettings queue) {
             return node.queue(queue, codec(0));
         }
@@ -107,7 +111,8 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
     }
 
     /** Creates the object in the cluster. Unlike the node's methods for that, a read respects a deletion by an operator. */
-    void create(NGridNode node) {
+    void create(NGridNode declaring) {
+        NGridNode node = opener(declaring);
         S stored = stored();
         if (stored instanceof QueueSettings queue) {
             node.queue(queue, Codecs.bytes()).sizeAsLong();
@@ -119,37 +124,11 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
             node.map((MapSettings) stored, Codecs.bytes(), Codecs.bytes()).sizeAsLong();
         }
         node.catchUp();
-        inCluster(node).ifPresent(this::requireSameValues);
     }
 
-    @SuppressWarnings("unchecked") // the group determines the type of the settings
-    private Optional<S> inCluster(NGridNode node) {
-        List<?> all = switch (section.group()) {
-            case QUEUE -> node.queueSettings(name()).stream().toList();
-            case TOPIC -> node.topics();
-            default -> node.maps();
-        };
-        return ((List<S>) all)
-                .stream().filter(each -> table.name(each).equals(name())).findFirst();
-    }
-
-    /** The cluster keeps the values that it has, because an operator may have changed them, and instances may differ during a deployment. */
-    private void requireSameValues(S current) {
-        List<String> kept = new ArrayList<>();
-        List<String> wanted = new ArrayList<>();
-        for (Setting<S, ?> setting : table.all()) {
-            boolean compared = setting.role() != Setting.Role.CLASSES && section.has(setting.key());
-            if (compared && !setting.text(current).equals(setting.text(settings))) {
-                kept.add(setting.key() + "=" + setting.text(current));
-                wanted.add(setting.key() + "=" + setting.text(settings));
-            }
-        }
-        if (!kept.isEmpty()) {
-            throw new ConfigurationException(
-                    "the cluster keeps " + String.join(", ", kept) + " for " + table.kind() + " " + name()
-                            + ", although the properties have " + String.join(", ", wanted)
-                            + ". Apply them with the operation changeSettings of its MBean, or change the properties");
-        }
+    /** A wrapper of the node, such as the test node, takes the settings as those of a program, so that deleting a key resets nothing. */
+    private static NGridNode opener(NGridNode node) {
+        return node instanceof BundleAware aware ? aware.forBundle("") : node;
     }
 
     /** The cluster knows a renamed class only by its first name. */

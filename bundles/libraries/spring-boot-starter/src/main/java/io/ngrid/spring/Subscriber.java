@@ -1,6 +1,7 @@
 package io.ngrid.spring;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
@@ -10,10 +11,12 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.settings.ListenerSettings;
 import io.ngrid.spi.settings.Topics;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -43,9 +46,23 @@ record Subscriber(
         return Objects.requireNonNull(settings.topic());
     }
 
-    /** A worker without a filter keeps the one that the cluster has. */
+    /** A worker without a filter keeps the one that the cluster has, unless the worker had declared it. */
     private DistributedQueue<?> durable(String name) {
         String queue = Topics.queueName(topic.name(), name);
+        if (node instanceof BundleAware aware) {
+            HeaderFilter filter = wanted().filter();
+            QueueSettings subscribed = QueueSettings.of(queue, codec.name())
+                    .with(DeliverySettings.UNSET.withTopic(topic.name()).withFilter(filter));
+            aware.ensureSubscription(subscribed);
+            var unused = aware.declare(
+                    subscribed,
+                    filter == null ? List.of() : List.of("filter"),
+                    section.toString(),
+                    "the configuration of " + section);
+            DistributedQueue<?> handle = node.queue(queue, codec);
+            var unusedSize = handle.sizeAsLong(); // a first call waits for the declaration
+            return handle;
+        }
         node.catchUp();
         Optional<HeaderFilter> stored = node.queueSettings(queue)
                 .map(QueueSettings::deliveries)

@@ -58,7 +58,8 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
         super(
                 parts,
                 parts.application(bundle, bundle.isEmpty() ? CONSUMER : bundle).asGateway(),
-                bundle);
+                bundle,
+                false);
     }
 
     @Override

@@ -71,11 +71,15 @@ class NodeHandle implements NGridNode, GatewayHost {
     final NodeParts parts;
     private final Application application;
     private final String bundle;
+    /** False for the handles of NGrid's own bundles, which pass settings that they have read or derived [Q57]. */
+    private final boolean declares;
+
     private final LockScope locks;
     private final TemporaryQueues.Scope temporaries;
     private volatile @Nullable GatewayNode gateway;
 
-    NodeHandle(NodeParts parts, Application application, String bundle) {
+    NodeHandle(NodeParts parts, Application application, String bundle, boolean declares) {
+        this.declares = declares;
         this.parts = parts;
         this.application = application;
         this.bundle = bundle;
@@ -193,7 +197,15 @@ class NodeHandle implements NGridNode, GatewayHost {
     @Override
     public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
         parts.codecs.add("queue", settings.name(), codec);
-        return open(settings, codec);
+        ClusterQueue<E> queue = open(settings, codec);
+        declare(settings);
+        return queue;
+    }
+
+    private void declare(Object settings) {
+        if (declares) {
+            parts.client.declarations().declareOpened(settings, bundle);
+        }
     }
 
     final <E> ClusterQueue<E> open(QueueSettings settings, Codec<E> codec) {
@@ -208,7 +220,7 @@ class NodeHandle implements NGridNode, GatewayHost {
 
     @Override
     public <E> DistributedTopic<E> topic(TopicSettings settings, Codec<E> codec) {
-        return new ClusterTopic<>(settings, codec, this, parts.client, parts.definitions, temporaries);
+        return new ClusterTopic<>(settings, codec, this, bundle, parts.client, parts.definitions, temporaries);
     }
 
     @Override
@@ -230,6 +242,7 @@ class NodeHandle implements NGridNode, GatewayHost {
     @Override
     public <K, V> DistributedMap<K, V> map(MapSettings settings, Codec<K> keys, Codec<V> values) {
         parts.codecs.add("map", settings.name(), values);
+        declare(settings);
         return new ClusterMap<>(
                 settings,
                 keys,

@@ -119,6 +119,8 @@ final class NodeParts implements ScheduledBackups.Host {
         management.ownConditions.add(status -> FailingListeners.of(listenerThreads));
         management.ownConditions.add(status -> keyChecks.conditions());
         management.ownConditions.add(status -> scheduler.conditions());
+        management.ownConditions.add(status -> client.declarations().conditions());
+        client.declarations().start(management.auditTrail::audit, timeoutNanos);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }
@@ -202,6 +204,7 @@ final class NodeParts implements ScheduledBackups.Host {
         locks.close();
         held.close();
         temporaries.close();
+        client.declarations().close();
         Runnable attached = onClose.getAndSet(CLOSED);
         if (attached != null) {
             attached.run();

@@ -5,10 +5,12 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.api.consumer.BundleWrites;
 import io.ngrid.api.consumer.ContainerProblem;
 import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.SettingsDeclaration;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.Application;
@@ -77,7 +79,7 @@ final class RunningNode extends NodeHandle
     }
 
     RunningNode(NodeParts parts, String bundle) {
-        super(parts, parts.application("", bundle), bundle);
+        super(parts, parts.application("", bundle), bundle, true);
     }
 
     void start() {
@@ -280,12 +282,22 @@ final class RunningNode extends NodeHandle
 
     @Override
     public NGridNode managedNode() {
-        return new NodeHandle(parts, Application.UNTRACKED, "");
+        return new NodeHandle(parts, Application.UNTRACKED, "", false);
     }
 
     @Override
     public NGridNode forBundle(String bundle) {
-        return new NodeHandle(parts, parts.application(bundle, bundle), bundle);
+        return new NodeHandle(parts, parts.application(bundle, bundle), bundle, false);
+    }
+
+    @Override
+    public SettingsDeclaration declare(Object settings, List<String> keys, String declarer, String source) {
+        return parts.client.declarations().declare(settings, keys, declarer, source);
+    }
+
+    @Override
+    public void ensureSubscription(QueueSettings settings) {
+        parts.definitions.subscribe(settings);
     }
 
     @Override
@@ -418,6 +430,7 @@ final class RunningNode extends NodeHandle
     @Override
     public void closeLocks(String bundle) {
         parts.scheduler.bundleStopped(bundle);
+        parts.client.declarations().bundleStopped(bundle);
         parts.locks.bundleStopped(bundle);
         parts.temporaries.bundleStopped(bundle);
         parts.clients.bundleStopped(bundle);

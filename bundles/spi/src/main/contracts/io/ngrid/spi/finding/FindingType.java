@@ -291,8 +291,9 @@ public enum FindingType {
             "Keep one line for each key."),
     FILE_DIFFERS(
             Section.CONFIGURATION_WARNING,
-            "A file [differs from the cluster](../reference/changing-settings.md#when-a-file-and-the-cluster-differ).",
-            "The settings of the cluster apply. Make the file match them, or change them in the cluster."),
+            "A file or program [differs from the cluster](../reference/changing-settings.md#when-a-declaration-and-the-cluster-differ), or"
+                    + " its edit is refused.",
+            "The settings of the cluster apply. Make the file or program match them, or change them in the cluster."),
     FILE_IGNORED(
             Section.CONFIGURATION_WARNING,
             "A file's name only resembles that of a queue, topic, map or schedule file.",

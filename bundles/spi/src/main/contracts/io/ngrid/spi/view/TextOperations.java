@@ -159,11 +159,12 @@ public record TextOperations(NGridNode node) {
     }
 
     private DistributedQueue<byte[]> open(QueueSettings settings) {
-        return node.queue(settings, Codecs.bytes());
+        return node.queue(QueueSettings.of(settings.name(), settings.codec()), Codecs.bytes());
     }
 
     private DistributedMap<byte[], byte[]> open(MapSettings settings) {
-        return node.map(settings, Codecs.bytes(), Codecs.bytes());
+        MapSettings codecs = MapSettings.of(settings.name(), settings.keyCodec(), settings.valueCodec());
+        return node.map(codecs, Codecs.bytes(), Codecs.bytes());
     }
 
     private QueueSettings queueSettings(String name) {

@@ -37,6 +37,7 @@ public final class SettingsTable<S> {
     private final Function<String, S> defaults;
     private final List<CodecKeys<S>> codecs;
     private final List<Setting<S, ?>> all;
+    private final List<Setting<S, ?>> values;
     private final List<Setting<S, ?>> optional;
 
     SettingsTable(
@@ -51,6 +52,7 @@ public final class SettingsTable<S> {
         this.codecs = codecs;
         Stream<Setting<S, ?>> ofCodecs = codecs.stream().flatMap(keys -> Stream.of(keys.codec(), keys.classes()));
         all = Stream.concat(ofCodecs, others.stream()).toList();
+        values = others;
         optional = others.stream()
                 .filter(setting -> setting.role() != Role.ALWAYS_SET)
                 .toList();
@@ -79,6 +81,19 @@ public final class SettingsTable<S> {
     /** All settings, in the order in which they are displayed. */
     public List<Setting<S, ?>> all() {
         return all;
+    }
+
+    /** All settings except the codecs and their class lists. */
+    public List<Setting<S, ?>> values() {
+        return values;
+    }
+
+    /** The keys of those {@link #values} that a file specifies, even if it is as {@code none} or as the default. */
+    public List<String> keysIn(ConfigFile file) {
+        return values.stream()
+                .map(Setting::key)
+                .filter(key -> !file.delivered(key).isBlank())
+                .toList();
     }
 
     /** The settings that can be unset, and that need a feature level. */

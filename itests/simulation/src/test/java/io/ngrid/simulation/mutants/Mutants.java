@@ -268,7 +268,7 @@ public final class Mutants {
                                             all.queues(), all.maps(),
                                             all.sessions().filterValues(session ->
                                                     now - seen.computeIfAbsent(session, s -> now) < 2_000_000_000L),
-                                            all.ended(), all.tombstones(), all.used(), all.expiry(), all.producers(), all.locks(), all.hash());
+                                            all.ended(), all.tombstones(), all.declarations(), all.used(), all.expiry(), all.producers(), all.locks(), all.hash());
                             """),
             Mutant.of(
                     "19",

@@ -3,7 +3,6 @@ package io.ngrid.amqp.destination;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
@@ -53,9 +52,8 @@ final class Catalog {
         return require(node, name);
     }
 
-    /** A handle adds the settings that its queue lacks, so it must not name any that an operator can remove. */
     static DistributedQueue<byte[]> open(GatewayNode node, QueueSettings queue) {
-        return node.queue(queue.withClasses(List.of()).with(DeliverySettings.UNSET), Codecs.bytes());
+        return node.queue(QueueSettings.of(queue.name(), queue.codec()), Codecs.bytes());
     }
 
     /** Returns the subscriptions of a topic that this node knows. */

@@ -44,8 +44,12 @@ public final class CatalogClient {
         define(new CatalogAction.DeleteQueue(Names.ofTopic(name), "", force));
     }
 
-    /** Creates a queue with the given topic and filter, or sets these two in an existing queue and keeps its other settings. */
+    /** See {@link io.ngrid.api.consumer.BundleAware#ensureSubscription}. */
     public void subscribe(QueueSettings requested) {
+        subscribe(requested, false);
+    }
+
+    private void subscribe(QueueSettings requested, boolean isCommand) {
         QueueSettings existing = settings(requested.name());
         if (existing == null) {
             try {
@@ -64,13 +68,42 @@ public final class CatalogClient {
             throw new ConfigurationException("queue " + existing.name() + " subscribes to topic " + from.topic()
                     + ", so it cannot be a subscription of topic " + to.topic() + ": choose another name");
         }
-        QueueSettings changed = existing.with(from.withTopic(to.topic()).withFilter(to.filter()));
+        if (from.topic() == null && recorded(false, existing.name()).used()) {
+            throw new ConfigurationException("queue " + existing.name() + " has held elements, and subscribes to no"
+                    + " topic: choose another name, or make it a subscription with ngrid:queue-set --topic "
+                    + to.topic() + " " + existing.name());
+        }
+        boolean setsFilter = to.filter() != null
+                && (isCommand || from.topic() == null || client.level() < FeatureLevel.DECLARATIONS);
+        QueueSettings changed =
+                existing.with(from.withTopic(to.topic()).withFilter(setsFilter ? to.filter() : from.filter()));
         Action change = new CatalogAction.DefineQueue(changed, true);
         if (changed.equals(existing)) {
             client.selectors().awaitKnown(change, timeoutNanos); // another node may have just subscribed
         } else {
             define(change);
         }
+    }
+
+    /**
+     * Subscribes for a program, whose filter is a declaration [Q57]. If the program has subscribed with another filter in this run, it is
+     * changing the filter on purpose, and the call is a command.
+     *
+     * @param bundle empty in plain Java
+     */
+    public void subscribe(QueueSettings requested, String bundle) {
+        subscribe(requested);
+        QueueSettings filtered = requested.with(
+                DeliverySettings.UNSET.withFilter(requested.deliveries().filter()));
+        boolean isChange = client.declarations().redeclare(filtered, bundle);
+        RecordedSettings.Lookup queue = new RecordedSettings.Lookup(client, false, requested.name());
+        if (client.declarations().isPending(queue)) {
+            var unused = ClusterCalls.call(
+                    client, 0, remaining -> client.declarations().send(queue), timeoutNanos);
+        } else if (!isChange) {
+            return;
+        }
+        subscribe(requested, isChange); // also waits until the publishers of this node know a new selector
     }
 
     /** Blocks before a publication if this node has just started, or may not have applied a selector that it has stored. */

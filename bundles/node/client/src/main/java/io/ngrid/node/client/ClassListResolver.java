@@ -55,14 +55,16 @@ final class ClassListResolver {
         declared = lists.stream().allMatch(ClassList::isDeclared);
     }
 
-    /** Whether the local state already contains everything that this handle would propose. */
+    /** Whether the local state has the object with the codecs and classes of this handle. */
     boolean isRecordedLocally() {
-        Object version = lookup.version(); // first, so that a concurrent change cannot be taken for checked
+        Object version = lookup.localSettings(); // first, so that a concurrent change cannot be taken for checked
         if (version != null && version == recordedVersion) {
             return true;
         }
         try {
-            boolean recorded = client.hasCreated(declared ? create : resolve(lookup.local()));
+            Action own = declared ? create : resolve(lookup.local());
+            boolean recorded =
+                    client.hasCreated(Opening.of(own, version instanceof QueueSettings queue ? queue : null));
             recordedVersion = recorded ? version : null;
             return recorded;
         } catch (ConfigurationException e) {
@@ -84,7 +86,7 @@ final class ClassListResolver {
 
     /** Throws a ConfigurationException if the local state has a class of these codecs at another position. */
     void checkLocally() {
-        Object version = lookup.version();
+        Object version = lookup.localSettings();
         if (version != checkedVersion) {
             resolve(lookup.local());
             checkedVersion = version;

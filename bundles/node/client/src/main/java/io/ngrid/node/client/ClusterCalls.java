@@ -308,7 +308,7 @@ public final class ClusterCalls {
 
     /** Creates the queue or map if necessary. */
     public void ensureCreated() {
-        if (!creation.classes.isRecordedLocally()) {
+        if (!creation.isCompleteLocally()) {
             read(sizeQuery);
         }
     }

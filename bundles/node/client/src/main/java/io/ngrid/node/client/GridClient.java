@@ -166,6 +166,9 @@ public interface GridClient {
     /** Evaluates the selectors of subscriptions for the publishers of this node. Always returns the same object. */
     PublicationSelectors selectors();
 
+    /** The settings that this node declares. Always returns the same object. */
+    NodeDeclarations declarations();
+
     /**
      * The index of the last applied entry that deleted a queue or map or changed its settings; 0 if there is none. A
      * change invalidates earlier results of {@link #hasCreated}.

@@ -2,38 +2,29 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.Names;
 import io.ngrid.api.OverloadedException;
-import io.ngrid.api.Printable;
-import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.OutOfMemory;
-import io.ngrid.spi.settings.Setting;
-import io.ngrid.spi.settings.Settings;
-import io.ngrid.spi.settings.SettingsTable;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates a queue or map lazily: before the first operation on it, unless this node has already applied it, and again
  * if the cluster answers an operation with "unknown name". Operations that arrive meanwhile wait in the
- * {@link CallOrder}. Also learns the feature level at which the keys of a map are encoded.
+ * {@link CallOrder}, as they do for this node's pending declarations of it [Q57]. Also learns the feature level at which the keys of a map are encoded.
  */
 final class LazyCreation {
-    private static final Logger LOG = LoggerFactory.getLogger(LazyCreation.class);
+    private record Conflict(Action proposal, WriteResult response) {}
 
     private final GridClient client;
     private final List<String> names;
@@ -102,10 +93,15 @@ final class LazyCreation {
     }
 
     private synchronized boolean isCreatedLocally() {
-        if (attempt == null && classes.isRecordedLocally()) {
+        if (attempt == null && isCompleteLocally()) {
             created = true;
         }
         return created;
+    }
+
+    /** Whether the first operation has nothing to wait for. */
+    boolean isCompleteLocally() {
+        return classes.isRecordedLocally() && !client.declarations().isPending(classes.lookup);
     }
 
     private void recreate(Operation<?, ?> operation) {
@@ -126,7 +122,7 @@ final class LazyCreation {
             attempt = result.get(0);
         }
         try {
-            withClasses(this::propose);
+            withClasses(requested -> propose(requested, null));
         } catch (Error e) {
             abort(e);
         }
@@ -168,124 +164,55 @@ final class LazyCreation {
         });
     }
 
-    private void propose(Action requested) {
-        Consumer<WriteResult> onConflict = response -> onSettingsConflict(requested, response);
-        if (create.level() >= FeatureLevel.DELIVERIES) {
-            // The feature level determines what may be sent. Any read makes this node learn it.
-            whenComplete(client.read(classes.lookup.sizeQuery(), timeoutNanos), (read, error) -> {
-                if (error == null) {
-                    write(requested, withoutUnsupportedSettings(requested), onConflict);
-                } else {
-                    onResult(null, error);
-                }
-            });
-        } else {
-            write(requested, requested, onConflict);
+    /**
+     * Creates the object with all requested settings, or else opens it with only the codecs and classes.
+     *
+     * @param last the previous attempt, if it has lost a race or met other settings
+     */
+    private void propose(Action requested, @Nullable Conflict last) {
+        if (last == null && create.level() < FeatureLevel.DELIVERIES && classes.lookup.localSettings() == null) {
+            write(requested); // it has no value that an existing object would adopt
+            return;
         }
+        // Any read also makes this node learn the feature level, which determines what may be sent.
+        whenComplete(client.read(classes.lookup.settingsQuery(), timeoutNanos), (read, error) -> {
+            if (error != null) {
+                onResult(null, error);
+                return;
+            }
+            Action proposal = read.isUnknownName()
+                    ? SupportedSettings.of(client, requested)
+                    : Opening.of(requested, read.answer() instanceof Answer.Queue queue ? queue.settings() : null);
+            if (last != null && proposal.equals(last.proposal())) {
+                onResult(last.response(), null);
+            } else if (!read.isUnknownName() && classes.isRecordedLocally()) {
+                declare();
+            } else {
+                write(proposal);
+            }
+        });
     }
 
-    /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
-    private void write(Action requested, Action proposal, Consumer<WriteResult> onConflict) {
+    private void write(Action proposal) {
         whenComplete(client.write(proposal, timeoutNanos), (response, error) -> {
             if (error == null
                     && response.result() instanceof Result.Failed failed
                     && failed.reason() == Result.Reason.OTHER_SETTINGS) {
-                withClasses(current -> {
-                    if (current.equals(requested)) {
-                        onConflict.accept(response);
-                    } else {
-                        propose(current);
-                    }
-                });
+                withClasses(current -> propose(current, new Conflict(proposal, response)));
             } else {
                 onResult(response, error);
             }
         });
     }
 
-    /** Strips the settings that older nodes would reject. A handle that names them after the upgrade sets them. */
-    private Action withoutUnsupportedSettings(Action requested) {
-        int level = client.level();
-        if (level >= requested.level()) {
-            return requested;
-        }
-        return requested instanceof CatalogAction.CreateMap map
-                ? new CatalogAction.CreateMap(supported(Settings.MAP, map.settings(), level))
-                : new CatalogAction.CreateQueue(
-                        supported(Settings.QUEUE, ((CatalogAction.CreateQueue) requested).settings(), level));
-    }
-
-    private static <S> S supported(SettingsTable<S> table, S requested, int level) {
-        S supported = requested;
-        StringJoiner ignored = new StringJoiner(" ");
-        for (Setting<S, ?> setting : table.optional()) {
-            if (setting.level() > level && setting.get(requested) != null) {
-                ignored.add(setting.key() + "=" + setting.text(requested));
-                supported = setting.with(supported, null);
+    private void declare() {
+        whenComplete(client.declarations().send(classes.lookup), (sent, error) -> {
+            if (error == null) {
+                end(null);
+            } else {
+                onResult(null, error instanceof CompletionException ? error.getCause() : error);
             }
-        }
-        LOG.warn(
-                "{}={} {}: ignored until all nodes support these settings; ngrid:level-raise lists the nodes to upgrade",
-                table.kind(),
-                table.name(requested),
-                ignored);
-        return supported;
-    }
-
-    private void onSettingsConflict(Action requested, WriteResult response) {
-        if (requested instanceof CatalogAction.CreateQueue queue) {
-            whenComplete(
-                    client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos),
-                    (existing, unknown) -> adopt(queue.settings(), response, existing));
-        } else {
-            onResult(response, null);
-        }
-    }
-
-    /** The cluster's capacity and full policy take precedence. A different codec or class list is an error. */
-    private void adopt(QueueSettings requested, WriteResult conflict, GridClient.@Nullable ReadResult read) {
-        QueueSettings existing =
-                read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : requested;
-        QueueSettings adopted = new QueueSettings(
-                requested.name(),
-                requested.codec(),
-                requested.classes(),
-                existing.capacity(),
-                existing.fullPolicy(),
-                existing.deliveries().orElse(requested.deliveries()));
-        if (adopted.equals(requested) || !existing.codec().equals(requested.codec())) {
-            onResult(conflict, null);
-            return;
-        }
-        QueueSettings defaults = QueueSettings.of(requested.name(), requested.codec());
-        boolean otherBounds =
-                requested.capacity() != defaults.capacity() || requested.fullPolicy() != defaults.fullPolicy();
-        if (otherBounds || !requested.deliveries().orElse(existing.deliveries()).equals(existing.deliveries())) {
-            String kind = Names.isTopic(requested.name()) ? "topic" : "queue";
-            LOG.warn(
-                    "{}={} {}: the cluster's settings take precedence; change them with ngrid:{}-set, or correct the file or"
-                            + " program that differs",
-                    kind,
-                    Names.isTopic(requested.name()) ? Names.unqualified(requested.name()) : requested.name(),
-                    Printable.message(differences(existing, requested)),
-                    kind);
-        }
-        write(
-                new CatalogAction.CreateQueue(requested),
-                new CatalogAction.CreateQueue(adopted),
-                response -> onResult(response, null));
-    }
-
-    private static String differences(QueueSettings existing, QueueSettings requested) {
-        StringJoiner text = new StringJoiner(" ");
-        for (Setting<QueueSettings, ?> setting : Settings.QUEUE.all()) {
-            Object wanted = setting.get(requested);
-            Object found = setting.get(existing);
-            if (wanted != null && found != null && !(wanted instanceof List) && !wanted.equals(found)) {
-                text.add(setting.key() + "=" + setting.text(existing) + " asked_for=" + setting.text(requested));
-            }
-        }
-        return text.toString();
+        });
     }
 
     private void onResult(@Nullable WriteResult response, @Nullable Throwable error) {
@@ -298,7 +225,7 @@ final class LazyCreation {
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
             client.selectors().executed(create);
-            end(null);
+            declare();
         }
     }
 

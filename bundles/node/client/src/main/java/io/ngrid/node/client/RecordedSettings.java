@@ -35,9 +35,14 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
             return isMap ? new Query.MapSize(name) : new Query.QueueSize(name);
         }
 
-        /** A value that is cheap to get, and is replaced whenever the local settings change. */
+        /** A read that returns the settings of a queue. No query returns those of a map. */
+        Query settingsQuery() {
+            return isMap ? sizeQuery() : new Query.QueueInfo(name);
+        }
+
+        /** The local settings, or null. They are cheap to get, and are the same object until they change. */
         @Nullable
-        Object version() {
+        Object localSettings() {
             GridState state = client.state();
             if (state == null) {
                 return null;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Action
         permits CatalogAction,
+                DeclarationAction,
                 QueueAction,
                 DeliveryAction,
                 ElementAction,
@@ -30,6 +31,8 @@ public sealed interface Action
     /** Provides the handler for each family of actions. Implemented by the state machine. */
     interface Executor {
         CatalogAction.Handler catalog();
+
+        DeclarationAction.Handler declarations();
 
         QueueAction.Handler queues();
 

@@ -85,7 +85,10 @@ public final class ActionCodec {
         RELEASE_OWNER(88, FeatureLevel.ENTRY_OWNERS, ALONE),
         RETURN_POLLED(89, FeatureLevel.RETURNED_POLLS, ALONE),
         NACK_WITH_TRACE(90, FeatureLevel.STACK_TRACES, BATCHABLE),
-        REJECT_WITH_TRACE(91, FeatureLevel.STACK_TRACES, BATCHABLE);
+        REJECT_WITH_TRACE(91, FeatureLevel.STACK_TRACES, BATCHABLE),
+        DECLARE_QUEUE(92, FeatureLevel.DECLARATIONS, ALONE),
+        DECLARE_MAP(93, FeatureLevel.DECLARATIONS, ALONE),
+        RESTORE_DECLARATIONS(95, FeatureLevel.DECLARATIONS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -237,6 +240,12 @@ public final class ActionCodec {
                 new CatalogAction.CreateSubscription(
                         SettingsCodec.readExtendedQueue(in), in.bool() ? SettingsCodec.readProvenance(in) : null);
             case DELETE_SUBSCRIPTION -> new CatalogAction.DeleteSubscription(in.string(), in.varint());
+            case DECLARE_QUEUE ->
+                new DeclarationAction.DeclareQueue(SettingsCodec.readExtendedQueue(in), Declaration.read(in));
+            case DECLARE_MAP ->
+                new DeclarationAction.DeclareMap(SettingsCodec.readExtendedMap(in), Declaration.read(in));
+            case RESTORE_DECLARATIONS ->
+                new DeclarationAction.Restore(in.bool(), in.string(), DeclarationRecord.read(in));
             case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));
             case ATOMICALLY -> new CompositeAction.Atomically(in.list(count(in), ActionCodec::condition), steps(in));
         };

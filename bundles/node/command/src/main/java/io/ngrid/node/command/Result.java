@@ -54,6 +54,14 @@ public sealed interface Result {
      */
     record MapCreated(int keyLevel) implements Result {}
 
+    /**
+     * The cluster has recorded a declaration [Q57].
+     *
+     * @param index the index of its entry
+     * @param changes describes the settings that it has changed, for display only; empty if there are none
+     */
+    record Declared(long index, String changes) implements Result {}
+
     /** Whether the operation took effect. */
     record Flag(boolean value) implements Result {}
 

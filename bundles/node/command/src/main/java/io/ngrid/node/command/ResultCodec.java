@@ -20,6 +20,7 @@ public final class ResultCodec {
     private static final int TOUCHED = 14;
     private static final int POLLED_WITH_KEYS = 15;
     private static final int POLLED_WITH_OPTIONS = 16;
+    private static final int DECLARED = 17;
 
     private ResultCodec() {}
 
@@ -108,6 +109,10 @@ public final class ResultCodec {
             out.u8(TOUCHED);
             out.varint(touched.missed().size());
             touched.missed().forEach(out::varint);
+        } else if (result instanceof Result.Declared declared) {
+            out.u8(DECLARED);
+            out.varint(declared.index());
+            out.message(declared.changes());
         } else if (result instanceof Result.Done) {
             out.u8(DONE);
         } else {
@@ -137,6 +142,7 @@ public final class ResultCodec {
             case OFFERED_EACH -> new Result.OfferedEach(in.list(in.integer(), ResultCodec::offered));
             case LOCKED -> new Result.Locked(in.varint(), in.varint());
             case TOUCHED -> new Result.Touched(in.list(in.varint(), ByteReader::integer));
+            case DECLARED -> new Result.Declared(in.varint(), in.string());
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };

@@ -65,7 +65,9 @@ public final class Samples {
     }
 
     public Action action() {
-        return switch (random.nextInt(35)) {
+        return switch (random.nextInt(37)) {
+            case 35 -> new DeclarationAction.DeclareQueue(queueSettings(), declaration());
+            case 36 -> new DeclarationAction.DeclareMap(anyMapSettings(), declaration());
             case 32 ->
                 new OwnerAction.Hold(
                         new MapAction.Put(text(), bytes(), bytes(), pick(MapAction.Condition.values()), number()),
@@ -102,6 +104,10 @@ public final class Samples {
             case 12 -> new CatalogAction.DeleteMap(text(), random.nextBoolean());
             default -> new MapAction.ClearMap(text());
         };
+    }
+
+    private Declaration declaration() {
+        return new Declaration(text(), random.nextBoolean() ? null : uuid(), list(this::text));
     }
 
     private Action delivery() {
@@ -220,7 +226,8 @@ public final class Samples {
     }
 
     public Result result() {
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(15)) {
+            case 14 -> new Result.Declared(number(), text());
             case 12 -> new Result.Touched(list(() -> random.nextInt(200_000)));
             case 13 -> new Result.OfferedEach(list(() -> new Result.Offered(pick(Result.Verdict.values()), number())));
             case 10 -> new Result.Offered(pick(Result.Verdict.values()), number());

@@ -6,6 +6,8 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
@@ -18,6 +20,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.state.DeclarationRecords;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
@@ -156,6 +159,9 @@ final class ClusterLoader implements ContentSink {
         deadLetterCount =
                 existing == null ? 0 : catalog.state().counts(existing).dead();
         define(settings.define(saved, next.level(), next.provenance(), existing, deadLetterCount));
+        if (existing == null) {
+            restoreDeclarations(false, next.level(), next.declarations());
+        }
         if (Names.isTopic(name)) {
             loaded.remove(section); // it has no elements to count
             count("topics", 1);
@@ -290,7 +296,24 @@ final class ClusterLoader implements ContentSink {
         onlyDeadLetters = false;
         requireEmpty(
                 section, before.maps().get(name).map(MapState::unownedSize).getOrElse(0), "ngrid:map-clear " + name);
-        define(settings.define(next, catalog.state().map(name)));
+        MapState existing = catalog.state().map(name);
+        define(settings.define(next, existing));
+        if (existing == null) {
+            restoreDeclarations(true, next.level(), next.declarations());
+        }
+    }
+
+    /** Gives a new object its saved record. Data of an earlier feature level has none, and any of its values may be an operator's [Q57]. */
+    private void restoreDeclarations(boolean isMap, int level, DeclarationRecord saved) {
+        if (before.level() < FeatureLevel.DECLARATIONS) {
+            return;
+        }
+        DeclarationRecords records = catalog.state().declarations();
+        DeclarationRecord created = isMap ? records.ofMap(name) : records.ofQueue(name);
+        DeclarationRecord record = level < FeatureLevel.DECLARATIONS ? created.unrecordedAt(level) : saved;
+        if (!record.equals(created)) {
+            execute(new DeclarationAction.Restore(isMap, name, record));
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.GridState;
@@ -118,7 +119,15 @@ public final class IntactData {
             QueueSettings settings = Settings.QUEUE.renamed(
                     topic.settings(), selection.as() == null ? name : Names.ofTopic(selection.as()));
             to.queue(new ContentSink.Queue(
-                    settings, state.level(), 0, 0, null, false, intact ? topic.dedupKeyCount() : 0, null));
+                    settings,
+                    state.level(),
+                    0,
+                    0,
+                    null,
+                    false,
+                    intact ? topic.dedupKeyCount() : 0,
+                    null,
+                    state.declarations().ofQueue(name)));
             if (intact) {
                 SavedItems.forEachKey(state, topic, to::key);
             }
@@ -126,7 +135,12 @@ public final class IntactData {
         for (MapState map : maps) {
             MapSettings saved = map.settings();
             MapSettings settings = Settings.MAP.renamed(saved, selection.nameFor(saved.name()));
-            to.map(new ContentSink.Map(settings, state.level(), map.keyLevel(), map.unownedSize()));
+            to.map(new ContentSink.Map(
+                    settings,
+                    state.level(),
+                    map.keyLevel(),
+                    map.unownedSize(),
+                    state.declarations().ofMap(saved.name())));
             SavedItems.forEachEntry(state, map, to::entry);
         }
         producers.forEach(to::producer);
@@ -147,17 +161,27 @@ public final class IntactData {
                     renamed ? null : queue.deadLetters(),
                     queue.isPaused(),
                     isDamaged(queue) ? 0 : queue.dedupKeyCount(),
-                    renamed ? copied(queue, settings) : queue.provenance()));
+                    renamed ? copied(queue, settings) : queue.provenance(),
+                    state.declarations().ofQueue(queue.settings().name())));
             queues.elements(queue, (element, sequence) -> to.element(element));
             if (!isDamaged(queue)) {
                 SavedItems.forEachKey(state, queue, to::key);
             }
         } else if (origin != null && !renamed) {
             to.queue(new ContentSink.Queue(
-                    origin.settings(), state.level(), 0, queue.totalSize(), name, false, 0, origin.provenance()));
+                    origin.settings(),
+                    state.level(),
+                    0,
+                    queue.totalSize(),
+                    name,
+                    false,
+                    0,
+                    origin.provenance(),
+                    state.declarations().ofQueue(origin.settings().name())));
             queues.elements(queue, (element, sequence) -> to.element(element));
         } else {
-            to.queue(new ContentSink.Queue(settings, state.level(), queue.totalSize(), 0, null, false, 0, null));
+            to.queue(new ContentSink.Queue(
+                    settings, state.level(), queue.totalSize(), 0, null, false, 0, null, DeclarationRecord.EMPTY));
             queues.bodies(queue.created(), List.of(queue), (sequence, body) -> to.element(SavedElement.redriven(body)));
         }
     }

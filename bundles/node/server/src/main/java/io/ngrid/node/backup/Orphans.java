@@ -8,6 +8,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedElement;
@@ -47,7 +48,8 @@ final class Orphans {
         }
 
         void streamTo(ContentSink to) {
-            to.queue(new ContentSink.Queue(settings, level, ContentSink.UNKNOWN, 0, null, true, 0, null));
+            to.queue(new ContentSink.Queue(
+                    settings, level, ContentSink.UNKNOWN, 0, null, true, 0, null, DeclarationRecord.EMPTY));
             bodies.accept((sequence, body) -> to.element(SavedElement.redriven(body)));
         }
     }

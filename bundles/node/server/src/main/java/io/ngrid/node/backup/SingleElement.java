@@ -66,7 +66,15 @@ final class SingleElement {
         GridState state = queues.state();
         int dead = source.contains(sequence) ? 0 : 1;
         to.queue(new ContentSink.Queue(
-                source.settings(), state.level(), 1 - dead, dead, source.deadLetters(), false, 0, source.provenance()));
+                source.settings(),
+                state.level(),
+                1 - dead,
+                dead,
+                source.deadLetters(),
+                false,
+                0,
+                source.provenance(),
+                state.declarations().ofQueue(source.settings().name())));
         to.element(
                 source.origin() == null
                         ? SavedItems.element(state, source, sequence, body, number -> reasons.get(sequence, number))

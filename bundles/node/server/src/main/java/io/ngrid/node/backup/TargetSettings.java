@@ -1,5 +1,7 @@
 package io.ngrid.node.backup;
 
+import static io.ngrid.node.state.SettingsCompatibility.longer;
+
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
@@ -84,7 +86,9 @@ final class TargetSettings {
         if (wanted.deadLetters() != null) {
             compare(subject, "dead-letter queue", target.deadLetters(), wanted.deadLetters());
         }
-        return new CatalogAction.CreateQueue(result.withClasses(saved.classes()));
+        return isChange(current, result)
+                ? new CatalogAction.DefineQueue(result.withClasses(longer(current.classes(), saved.classes())), true)
+                : new CatalogAction.CreateQueue(result.withClasses(saved.classes()));
     }
 
     /** The action that creates or completes the target map. */
@@ -112,7 +116,19 @@ final class TargetSettings {
         requireCompatible(subject, current.valueClasses(), saved.valueClasses());
         MapSettings result = target.size() > 0 ? current : Settings.MAP.orElse(current, saved);
         compare(subject, Settings.MAP.all(), result, saved);
+        if (isChange(current, result)) {
+            return new CatalogAction.DefineMap(
+                    result.withClasses(
+                            longer(current.keyClasses(), saved.keyClasses()),
+                            longer(current.valueClasses(), saved.valueClasses())),
+                    true);
+        }
         return new CatalogAction.CreateMap(result.withClasses(saved.keyClasses(), saved.valueClasses()));
+    }
+
+    /** With records of declarations, a creation does not add a value that may have been removed, whereas a restore is a command [Q57]. */
+    private boolean isChange(Object current, Object result) {
+        return clusterLevel >= FeatureLevel.DECLARATIONS && !result.equals(current);
     }
 
     private <S> void compare(String subject, List<Setting<S, ?>> settings, S current, S saved) {

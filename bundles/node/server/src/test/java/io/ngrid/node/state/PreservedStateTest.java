@@ -155,6 +155,7 @@ class PreservedStateTest {
                 restored.sessions(),
                 restored.ended(),
                 grid.state.tombstones(),
+                restored.declarations(),
                 true,
                 grid.state.expiry(),
                 restored.producers(),

@@ -7,6 +7,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
@@ -54,6 +55,22 @@ final class CatalogExecution implements CatalogAction.Handler {
 
     @Override
     public Result execute(CatalogAction.DefineQueue action) {
+        String name = action.settings().name();
+        QueueState before = execution.queue(name);
+        Result result = define(action);
+        QueueState after = execution.queue(name);
+        if (level >= FeatureLevel.DECLARATIONS && after != null) {
+            DeclarationRecord record = DeclarationRules.commanded(
+                    Settings.QUEUE,
+                    execution.declared().ofQueue(name),
+                    before == null ? Settings.QUEUE.defaults(name) : before.settings(),
+                    after.settings());
+            execution.store(execution.declared().withQueue(name, record));
+        }
+        return result;
+    }
+
+    private Result define(CatalogAction.DefineQueue action) {
         QueueSettings requested = action.settings();
         if (action.exists()) {
             return change(requested);
@@ -71,6 +88,22 @@ final class CatalogExecution implements CatalogAction.Handler {
 
     @Override
     public Result execute(CatalogAction.DefineMap action) {
+        String name = action.settings().name();
+        MapState before = execution.map(name);
+        Result result = define(action);
+        MapState after = execution.map(name);
+        if (level >= FeatureLevel.DECLARATIONS && after != null) {
+            DeclarationRecord record = DeclarationRules.commanded(
+                    Settings.MAP,
+                    execution.declared().ofMap(name),
+                    before == null ? Settings.MAP.defaults(name) : before.settings(),
+                    after.settings());
+            execution.store(execution.declared().withMap(name, record));
+        }
+        return result;
+    }
+
+    private Result define(CatalogAction.DefineMap action) {
         MapSettings requested = action.settings();
         if (action.exists()) {
             return change(requested);
@@ -292,8 +325,10 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (difference != null) {
             return Execution.rejected(Reason.OTHER_SETTINGS, difference);
         }
+        QueueSettings added = DeclarationRules.withoutRemoved(
+                Settings.QUEUE, execution.declared().ofQueue(requested.name()), requested);
         return existing.origin() == null
-                ? update(existing, SettingsCompatibility.merge(existing.settings(), requested))
+                ? update(existing, SettingsCompatibility.merge(existing.settings(), added))
                 : new Result.Done();
     }
 
@@ -350,7 +385,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
     }
 
-    private Result change(QueueSettings requested) {
+    Result change(QueueSettings requested) {
         QueueState existing = execution.queue(requested.name());
         if (existing == null) {
             return Execution.unknownQueue(requested.name());
@@ -389,7 +424,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return result;
     }
 
-    private Result change(MapSettings requested) {
+    Result change(MapSettings requested) {
         MapState existing = execution.map(requested.name());
         if (existing == null) {
             return Execution.unknownMap(requested.name());
@@ -493,7 +528,9 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (difference != null) {
             return Execution.rejected(Reason.OTHER_SETTINGS, difference);
         }
-        execution.put(existing.with(SettingsCompatibility.merge(existing.settings(), requested)));
+        MapSettings added = DeclarationRules.withoutRemoved(
+                Settings.MAP, execution.declared().ofMap(requested.name()), requested);
+        execution.put(existing.with(SettingsCompatibility.merge(existing.settings(), added)));
         return mapCreated(existing.keyLevel());
     }
 

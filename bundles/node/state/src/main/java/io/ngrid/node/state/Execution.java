@@ -5,6 +5,8 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
@@ -70,6 +72,7 @@ final class Execution implements Action.Executor {
     private Map<UUID, SessionState> sessions;
     private Map<UUID, EndedSession> ended;
     private Tombstones tombstones;
+    private DeclarationRecords declared;
     private boolean used;
     private ExpiryIndex expiry;
     private Producers producers;
@@ -94,6 +97,7 @@ final class Execution implements Action.Executor {
         sessions = before.sessions();
         ended = before.ended();
         tombstones = before.tombstones();
+        declared = before.declarations();
         used = before.used();
         expiry = before.expiry();
         producers = before.producers();
@@ -163,6 +167,13 @@ final class Execution implements Action.Executor {
             queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
             maps = maps.mapValues(map -> map.withoutHistory(index));
         }
+        if (level < FeatureLevel.DECLARATIONS && latest.level() >= FeatureLevel.DECLARATIONS) { // [Q57]
+            DeclarationRecord unrecorded = DeclarationRecord.EMPTY.unrecordedAt(level);
+            declared = new DeclarationRecords(
+                    queues.filterValues(queue -> queue.origin() == null && !queue.isTemporary())
+                            .mapValues(queue -> unrecorded),
+                    maps.mapValues(map -> unrecorded));
+        }
     }
 
     GridState stateAfter(GridState before, LogEntry entry, @Nullable Configuration latest, @Nullable Outcome outcome) {
@@ -178,6 +189,7 @@ final class Execution implements Action.Executor {
                 sessions,
                 ended,
                 tombstones,
+                declared,
                 used,
                 expiry,
                 producers,
@@ -210,6 +222,11 @@ final class Execution implements Action.Executor {
     @Override
     public CatalogAction.Handler catalog() {
         return catalogExecution;
+    }
+
+    @Override
+    public DeclarationAction.Handler declarations() {
+        return new DeclarationExecution(this, catalogExecution, index);
     }
 
     @Override
@@ -340,12 +357,14 @@ final class Execution implements Action.Executor {
         expiry = expiry.changed(queue, null);
         subscriptions = subscriptions.changed(queue, null);
         queues = queues.remove(queue.settings().name());
+        declared = declared.withQueue(queue.settings().name(), DeclarationRecord.EMPTY);
         names.addQueue(queue.settings().name());
     }
 
     void delete(MapState map) {
         expiry = expiry.changed(map, null);
         maps = maps.remove(map.settings().name());
+        declared = declared.withMap(map.settings().name(), DeclarationRecord.EMPTY);
         mapsMemory -= map.memory();
         names.addMap(map.settings().name());
         changes.add(new MapChange(map.settings().name(), index, null, null));
@@ -357,6 +376,14 @@ final class Execution implements Action.Executor {
 
     void store(Tombstones changed) {
         tombstones = changed;
+    }
+
+    DeclarationRecords declared() {
+        return declared;
+    }
+
+    void store(DeclarationRecords changed) {
+        declared = changed;
     }
 
     long now() {

@@ -31,6 +31,7 @@ final class RunningHash {
     private static final int LOCKED = 16;
     private static final int OFFERED_EACH = 17;
     private static final int TOUCHED = 18;
+    private static final int DECLARED = 19;
 
     private long hash;
 
@@ -122,6 +123,9 @@ final class RunningHash {
             add(TOUCHED);
             add(touched.missed().size());
             touched.missed().forEach(position -> add(position.longValue()));
+        } else if (result instanceof Result.Declared declared) {
+            add(DECLARED);
+            add(declared.changes().isEmpty() ? 0 : 1);
         } else if (result instanceof Result.Step step) {
             add(STEP);
             add(step.verdict().code());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Compares requested settings with those in the state. They are compatible if they are equal, except that one class
  * list may extend the other.
  */
-final class SettingsCompatibility {
+public final class SettingsCompatibility {
     /** Rejections are replicated results, so the order and the wording of the comparisons must not change [U1]. */
     private static final List<Setting<QueueSettings, ?>> OPTIONAL =
             Settings.QUEUE
@@ -158,7 +158,8 @@ final class SettingsCompatibility {
                         + ", but the request has " + RejectionMessages.truncate(requested.toString());
     }
 
-    static List<String> longer(List<String> a, List<String> b) {
+    /** Returns the longer of two class lists, of which one is a prefix of the other. */
+    public static List<String> longer(List<String> a, List<String> b) {
         return b.size() > a.size() ? b : a;
     }
 }

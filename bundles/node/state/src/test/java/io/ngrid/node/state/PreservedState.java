@@ -13,6 +13,8 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Declaration;
+import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
@@ -205,6 +207,18 @@ final class PreservedState {
                     26),
             new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 0, 0, 0), new Held(0, 0, 0, 1)),
             same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
+            same(
+                    "GridState.declarations",
+                    s -> s.declarations().ofQueue("q").history("capacity").applied(),
+                    "50"),
+            same(
+                    "GridState.declarations",
+                    s -> s.declarations().ofQueue(TOPIC).declarers().size(),
+                    1),
+            same(
+                    "GridState.declarations",
+                    s -> s.declarations().ofMap("m").declarers().get(0).name(),
+                    "node-1 file"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
             new Row("GridState.expiry", s -> s.expiry().held(), 8, 5),
@@ -452,6 +466,10 @@ final class PreservedState {
         grid.run(new LockAction.Release("released", 42));
         grid.run(new LockAction.Break("report", 41));
         grid.run(new LockAction.Await(new LockAction.Acquire("report", HOLDER, "billing", HOUR), true));
+        Declaration noKeys = new Declaration("node-1 file", null, List.of());
+        grid.run(new DeclarationAction.DeclareQueue(QUEUE, new Declaration("node-1 file", null, List.of("capacity"))));
+        grid.run(new DeclarationAction.DeclareQueue(TOPIC_SETTINGS, noKeys));
+        grid.run(new DeclarationAction.DeclareMap(MapSettings.of("m", "bytes", "bytes"), noKeys));
         return grid;
     }
 

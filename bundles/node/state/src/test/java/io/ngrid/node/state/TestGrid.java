@@ -122,6 +122,7 @@ public final class TestGrid {
                 state.sessions(),
                 state.ended(),
                 state.tombstones(),
+                state.declarations(),
                 state.used(),
                 expiry,
                 state.producers(),

@@ -2,7 +2,6 @@ package io.ngrid.management.content;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
-import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -80,9 +79,8 @@ public record Catalog(NodeView view) {
         return open(settings, Codecs.bytes());
     }
 
-    /** A handle adds the settings that its queue lacks, so it must not name any that were removed since the lookup. */
     public <E> DistributedQueue<E> open(QueueSettings settings, Codec<E> codec) {
-        return view.managedNode().queue(settings.withClasses(List.of()).with(DeliverySettings.UNSET), codec);
+        return view.managedNode().queue(QueueSettings.of(settings.name(), settings.codec()), codec);
     }
 
     public DistributedTopic<byte[]> open(TopicSettings settings) {

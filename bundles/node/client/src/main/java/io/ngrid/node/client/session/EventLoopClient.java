@@ -8,6 +8,7 @@ import io.ngrid.api.consumer.BundleWrites;
 import io.ngrid.node.client.CallOrder;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.LoggedWarnings;
+import io.ngrid.node.client.NodeDeclarations;
 import io.ngrid.node.client.PublicationSelectors;
 import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.lock.LeaseClock;
@@ -85,6 +86,7 @@ public final class EventLoopClient implements GridClient {
     private final CallOrder order;
     private final LoggedWarnings warnings;
     private final PublicationSelectors selectors;
+    private final NodeDeclarations declarations;
     private final String node;
     private final Inbox inbox;
     private final LongSupplier nanoTime;
@@ -187,6 +189,7 @@ public final class EventLoopClient implements GridClient {
         this.order = new CallOrder();
         this.warnings = new LoggedWarnings();
         this.selectors = new PublicationSelectors(this);
+        this.declarations = new NodeDeclarations(this);
         this.callbackThread = new AtomicReference<>();
     }
 
@@ -204,6 +207,7 @@ public final class EventLoopClient implements GridClient {
         this.order = shared.order;
         this.warnings = shared.warnings;
         this.selectors = shared.selectors;
+        this.declarations = shared.declarations;
         this.callbackThread = shared.callbackThread;
     }
 
@@ -359,6 +363,11 @@ public final class EventLoopClient implements GridClient {
     @Override
     public LoggedWarnings warnings() {
         return warnings;
+    }
+
+    @Override
+    public NodeDeclarations declarations() {
+        return declarations;
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
     private final String name;
     private final Codec<E> codec;
     private final NGridNode node;
+    private final String bundle;
     private final GridClient client;
     private final CatalogClient catalog;
     private final TemporaryQueues.Scope temporaries;
@@ -42,17 +43,20 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
      * Creates a handle. Nothing is sent before the first operation.
      *
      * @param node opens queues on behalf of the same application
+     * @param bundle that application; empty in plain Java
      */
     public ClusterTopic(
             TopicSettings settings,
             Codec<E> codec,
             NGridNode node,
+            String bundle,
             GridClient client,
             CatalogClient catalog,
             TemporaryQueues.Scope temporaries) {
         this.name = settings.name();
         this.codec = codec;
         this.node = node;
+        this.bundle = bundle;
         this.client = client;
         this.catalog = catalog;
         this.temporaries = temporaries;
@@ -94,7 +98,7 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
         QueueSettings queue = QueueSettings.of(Topics.queueName(name, subscription), codec.name());
         DeliverySettings source = source(filter);
         ensureCreated();
-        catalog.subscribe(queue.with(source));
+        catalog.subscribe(queue.with(source), bundle);
         return node.queue(queue, codec);
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.OneNodeGrid;
+import io.ngrid.node.state.DeclarationRecords;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Tombstones;
 import io.ngrid.node.state.map.MapChange;
@@ -122,6 +123,7 @@ class RestoredIndexTest {
                 state.sessions(),
                 state.ended(),
                 tombstones,
+                DeclarationRecords.NONE,
                 state.used(),
                 state.expiry(),
                 state.producers(),

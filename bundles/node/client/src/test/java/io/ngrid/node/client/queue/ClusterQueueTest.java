@@ -104,18 +104,18 @@ class ClusterQueueTest {
     }
 
     @Test
-    void proposesCreationWhenSettingsDifferOrAddClasses() {
+    void proposesCreationOnlyToAddClasses() {
         queue.offer("a");
         assertThat(grid.queue(queue.name(), 3).offer("b")).isTrue();
         assertThat(creations())
-                .as("first with the requested capacity, then with the cluster's")
-                .hasSize(3);
+                .as("another capacity is a matter of declarations")
+                .hasSize(1);
         QueueSettings more =
                 new QueueSettings(queue.name(), "string", List.of("a.B"), Long.MAX_VALUE, FullPolicy.REJECT);
         byName(more).offer("c");
-        assertThat(creations()).as("the cluster learns the class").hasSize(4);
+        assertThat(creations()).as("the cluster learns the class").hasSize(2);
         byName(more).offer("d");
-        assertThat(creations()).hasSize(4);
+        assertThat(creations()).hasSize(2);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.ngrid.node.backup.content;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
@@ -25,6 +26,7 @@ public interface ContentSink {
      * @param deadLetterQueue name of its dead-letter queue at the source, if known
      * @param dedupKeys number of deduplication keys, or {@link #UNKNOWN}
      * @param provenance who created it, if it is a subscription and the source records that [Q44]
+     * @param declarations its record of declarations [Q57]; empty below feature level 15
      */
     record Queue(
             QueueSettings settings,
@@ -34,7 +36,8 @@ public interface ContentSink {
             @Nullable String deadLetterQueue,
             boolean paused,
             long dedupKeys,
-            @Nullable Provenance provenance) {}
+            @Nullable Provenance provenance,
+            DeclarationRecord declarations) {}
 
     /**
      * A map. Its entries follow.
@@ -43,8 +46,9 @@ public interface ContentSink {
      * @param level feature level that readers of its values need
      * @param keyLevel feature level for which its keys are encoded
      * @param entries number of entries, or {@link #UNKNOWN}
+     * @param declarations as for a queue
      */
-    record Map(MapSettings settings, int level, int keyLevel, long entries) {}
+    record Map(MapSettings settings, int level, int keyLevel, long entries, DeclarationRecord declarations) {}
 
     /** Called first, if the source knows these totals. */
     default void begin(long queues, long topics, long maps, long producers) {}

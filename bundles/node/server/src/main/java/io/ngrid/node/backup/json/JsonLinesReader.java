@@ -10,6 +10,8 @@ import io.ngrid.api.OperationId;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.LockAction;
@@ -199,8 +201,8 @@ public final class JsonLinesReader {
         QueueSettings settings =
                 line.settings(Settings.QUEUE.defaults(Names.ofTopic(name)), JsonLinesWriter.TOPIC_MEMBERS);
         dedupKeys.expect(section, line.number("dedupKeys", ContentSink.UNKNOWN));
-        sink.queue(
-                new ContentSink.Queue(settings, line.integer("level", 0), 0, 0, null, false, dedupKeys.expected, null));
+        sink.queue(new ContentSink.Queue(
+                settings, line.integer("level", 0), 0, 0, null, false, dedupKeys.expected, null, declarations(line)));
     }
 
     private void queue(JsonMembers line) {
@@ -220,7 +222,22 @@ public final class JsonLinesReader {
                 null,
                 line.has("paused") && line.bool("paused"),
                 dedupKeys.expected,
-                settings.deliveries().topic() != null && line.has("provenance") ? provenance(line) : null));
+                settings.deliveries().topic() != null && line.has("provenance") ? provenance(line) : null,
+                declarations(line)));
+    }
+
+    private static DeclarationRecord declarations(JsonMembers line) {
+        if (!line.has("declarations")) {
+            return DeclarationRecord.EMPTY;
+        }
+        try {
+            ByteReader in = new ByteReader(Base64.getDecoder().decode(line.text("declarations")));
+            DeclarationRecord record = DeclarationRecord.read(in);
+            in.end();
+            return record;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the member declarations is damaged: restore it, or remove it", e);
+        }
     }
 
     private static Provenance provenance(JsonMembers line) {
@@ -292,7 +309,8 @@ public final class JsonLinesReader {
         section = "map " + settings.name();
         items.expect(section, line.number("entries", ContentSink.UNKNOWN));
         int level = line.integer("level", 0);
-        sink.map(new ContentSink.Map(settings, level, line.integer("keyLevel", level), items.expected));
+        sink.map(new ContentSink.Map(
+                settings, level, line.integer("keyLevel", level), items.expected, declarations(line)));
     }
 
     private void entry(JsonMembers line) {

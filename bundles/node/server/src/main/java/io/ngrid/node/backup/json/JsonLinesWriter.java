@@ -10,6 +10,8 @@ import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.ByteWriter;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
@@ -107,7 +109,8 @@ public final class JsonLinesWriter implements ContentSink {
             write(ownerLine()
                     .putAll(TOPIC_MEMBERS, settings)
                     .put("level", queue.level())
-                    .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null));
+                    .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null)
+                    .put("declarations", text(queue.declarations())));
             return;
         }
         elements = codec("queue " + name, settings.codec(), settings.classes());
@@ -122,7 +125,14 @@ public final class JsonLinesWriter implements ContentSink {
                 .put("level", queue.level())
                 .put("elements", queue.elements() == UNKNOWN ? null : queue.elements())
                 .put("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null)
-                .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null));
+                .put("dedupKeys", queue.dedupKeys() > 0 ? queue.dedupKeys() : null)
+                .put("declarations", text(queue.declarations())));
+    }
+
+    private static @Nullable String text(DeclarationRecord record) {
+        return record.equals(DeclarationRecord.EMPTY)
+                ? null
+                : Base64.getEncoder().encodeToString(ByteWriter.encode(record::write));
     }
 
     private Line ownerLine() {
@@ -191,7 +201,8 @@ public final class JsonLinesWriter implements ContentSink {
                 .putAll(Settings.MAP.all(), settings)
                 .put("level", map.level())
                 .put("keyLevel", map.keyLevel())
-                .put("entries", map.entries()));
+                .put("entries", map.entries())
+                .put("declarations", text(map.declarations())));
     }
 
     @Override

@@ -259,6 +259,7 @@ class ActionLimitsTest {
                             real.sessions(),
                             real.ended(),
                             real.tombstones(),
+                            real.declarations(),
                             real.used(),
                             expiries,
                             real.producers(),

@@ -23,6 +23,9 @@ import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Declaration;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
@@ -118,6 +121,12 @@ final class ActionTable {
 
     private static final Action PUBLISH = new QueueAction.Offer("topic:t", BODY);
     private static final QueueAction.OfferWith URGENT = offerWith("q", OfferOptions.NONE.withPriority(9));
+    private static final DeclarationRecord DECLARED = new DeclarationRecord(
+            15,
+            Map.of("ttl", new DeclarationRecord.History(true, "2h", List.of("1h", "2h"))),
+            List.of(new DeclarationRecord.Declarer(
+                    "n", DIGEST, false, Map.of("ttl", List.of("2h")), Map.of("ttl", List.of("1h")))));
+
     static final String TEMPORARY = "temporary:old";
 
     static final List<Row> ROWS = List.of(
@@ -463,7 +472,16 @@ final class ActionTable {
                             "m",
                             List.of(new EntryLeases.Renewal(
                                     ENTRY_OWNER, MINUTE, List.of(new Lease(key('b'), 7, MINUTE)))))),
-            row("release-owner", 13, new OwnerAction.Release("m", ENTRY_OWNER.id())));
+            row("release-owner", 13, new OwnerAction.Release("m", ENTRY_OWNER.id())),
+            row(
+                    "declare-queue",
+                    15,
+                    new DeclarationAction.DeclareQueue(QUEUE, new Declaration("n file", null, List.of()))),
+            row(
+                    "declare-map",
+                    15,
+                    new DeclarationAction.DeclareMap(EXPIRING, new Declaration("n", DIGEST, List.of("ttl")))),
+            row("restore-declarations", 15, new DeclarationAction.Restore(true, "m", DECLARED)));
 
     /** Names the ready element 3. */
     private static Action bulk(Change change, String target, List<byte[]> bodies) {

@@ -8,6 +8,7 @@ import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.command.ResultCodec;
 import io.ngrid.node.command.SettingsCodec;
+import io.ngrid.node.state.DeclarationRecords;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Tombstones;
@@ -57,6 +58,8 @@ public final class StateCodec {
 
     /** Adds the names that an operator has deleted, the provenance of subscriptions, losses and marks. */
     private static final int FIFTH_FORMAT = 7;
+    /** Adds the records of declarations. */
+    private static final int SIXTH_FORMAT = 8;
 
     private StateCodec() {}
 
@@ -134,6 +137,9 @@ public final class StateCodec {
         if (format >= FIFTH_FORMAT) {
             MarksCodec.write(out, state.producers().marks());
         }
+        if (format >= SIXTH_FORMAT) {
+            DeclarationCodec.write(out, state.declarations());
+        }
     }
 
     static QueueCodec queueCodec(int format) {
@@ -141,6 +147,9 @@ public final class StateCodec {
     }
 
     private static int format(int level) {
+        if (level >= FeatureLevel.DECLARATIONS) {
+            return SIXTH_FORMAT;
+        }
         if (level >= FeatureLevel.PROVENANCE) {
             return FIFTH_FORMAT;
         }
@@ -183,9 +192,9 @@ public final class StateCodec {
 
     static Header readHeader(DataInput in) throws IOException {
         int format = in.readUnsignedByte();
-        if (format < FIRST_FORMAT || format > FIFTH_FORMAT) {
+        if (format < FIRST_FORMAT || format > SIXTH_FORMAT) {
             throw new IllegalArgumentException(
-                    "state has format " + format + ", supported are " + FIRST_FORMAT + " to " + FIFTH_FORMAT);
+                    "state has format " + format + ", supported are " + FIRST_FORMAT + " to " + SIXTH_FORMAT);
         }
         boolean third = format >= THIRD_FORMAT;
         ByteReader header = Blocks.read(in);
@@ -264,6 +273,7 @@ public final class StateCodec {
                 sessions,
                 ended,
                 header.tombstones(),
+                header.format() >= SIXTH_FORMAT ? DeclarationCodec.read(in) : DeclarationRecords.NONE,
                 header.used(),
                 expiry,
                 producers,

@@ -11,6 +11,7 @@ import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Samples;
+import io.ngrid.node.state.DeclarationRecords;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.TestGrid;
@@ -109,6 +110,7 @@ public class StateCodecTest {
                 sessions,
                 ended,
                 state.tombstones(),
+                state.declarations(),
                 state.used(),
                 state.expiry(),
                 state.producers(),
@@ -227,6 +229,7 @@ public class StateCodecTest {
                 sessions,
                 ended,
                 level == 0 ? Tombstones.NONE : deleted(samples),
+                DeclarationRecords.NONE,
                 samples.below(2) == 0,
                 ExpiryIndex.EMPTY,
                 Producers.NONE,

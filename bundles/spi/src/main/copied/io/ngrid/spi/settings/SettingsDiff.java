@@ -1,20 +1,17 @@
-package io.ngrid.services;
+package io.ngrid.spi.settings;
 
 import io.ngrid.api.Printable;
-import io.ngrid.spi.settings.ClassEntry;
-import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
-import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.SettingsTable.CodecKeys;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * Describes the settings in which a file differs from the cluster, in the syntax of the file, along with the command
+ * Describes the settings in which a declaration differs from the cluster, in the syntax of a file, along with the command
  * that would update the cluster.
  */
-final class SettingsDiff {
+public final class SettingsDiff {
     private static final String SIZE_PREFIXES = "KMGT";
 
     private final String object;
@@ -28,17 +25,25 @@ final class SettingsDiff {
         this.name = name;
     }
 
-    /** Compares all settings. An optional setting that the file omits is no difference. */
-    static <S> SettingsDiff of(SettingsTable<S> table, S file, S cluster) {
+    /** Compares the codecs and their class lists. */
+    public static <S> SettingsDiff ofCodecs(SettingsTable<S> table, S file, S cluster) {
         SettingsDiff diff = new SettingsDiff(table.kind(), table.name(file));
         table.codecs().forEach(codec -> diff.compare(codec, file, cluster));
-        for (Setting<S, ?> setting : table.all()) {
-            boolean specified = setting.get(file) != null;
-            if (setting.role() == Role.ALWAYS_SET || (specified && setting.role() == Role.OPTIONAL)) {
-                diff.compare(setting, text(setting, file), text(setting, cluster));
-            } else if (specified && setting.role() == Role.DEAD_LETTERS) {
+        return diff;
+    }
+
+    /** Compares the other settings that have the declared keys. */
+    public static <S> SettingsDiff ofValues(SettingsTable<S> table, List<String> keys, S file, S cluster) {
+        SettingsDiff diff = new SettingsDiff(table.kind(), table.name(file));
+        for (Setting<S, ?> setting : table.values()) {
+            if (!keys.contains(setting.key())) {
+                continue;
+            }
+            if (setting.role() == Role.DEAD_LETTERS) {
                 diff.compareFixed(
                         setting, setting.text(file), Objects.toString(setting.get(cluster), diff.name + ".dlq"));
+            } else {
+                diff.compare(setting, text(setting, file), text(setting, cluster));
             }
         }
         return diff;
@@ -77,7 +82,8 @@ final class SettingsDiff {
         }
     }
 
-    boolean isEmpty() {
+    /** Whether there is no difference. */
+    public boolean isEmpty() {
         return keys.length() == 0;
     }
 
@@ -91,17 +97,17 @@ final class SettingsDiff {
     }
 
     /** Returns the condition under which the codec of a queue, topic or map can change. */
-    static String unused(String object) {
+    public static String unused(String object) {
         return "the " + object + (object.equals("topic") ? " has no subscriptions" : " is empty");
     }
 
     /** Returns the command that sets the classes of a queue or map. */
-    static String command(String object, String name, Setting<?, ?> setting, List<String> classes) {
+    public static String command(String object, String name, Setting<?, ?> setting, List<String> classes) {
         return command(object, option(setting, String.join(",", ClassEntry.stored(classes))), name);
     }
 
     /** Returns the command that changes a codec, and keeps its classes. */
-    static String command(String object, String name, CodecKeys<?> keys, String codec, List<String> classes) {
+    public static String command(String object, String name, CodecKeys<?> keys, String codec, List<String> classes) {
         String kept = classes.isEmpty() ? "" : option(keys.classes(), String.join(",", classes));
         return command(object, option(keys.codec(), codec) + kept, name);
     }

@@ -1,0 +1,159 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Declaration;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.settings.Setting;
+import io.ngrid.spi.settings.Setting.Role;
+import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.SettingsDiff;
+import io.ngrid.spi.settings.SettingsTable;
+import io.ngrid.spi.settings.Topics;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The declared settings of a queue, topic or map, and what differs between those kinds. */
+sealed interface DeclaredObject {
+    /** Returns {@code queue}, {@code topic} or {@code map}. */
+    String kind();
+
+    /** The name in the state, which is qualified for a topic. */
+    String name();
+
+    /** The keys that these settings declare if a program passes them. */
+    List<String> keysOfProgram();
+
+    Action declaring(Declaration declaration);
+
+    /**
+     * Returns the creation that adds the values that the object lacks, or null if it lacks none. It replaces a declaration below feature level 15.
+     *
+     * @param answer the answer to {@link RecordedSettings.Lookup#settingsQuery}
+     */
+    @Nullable
+    Action adding(Answer answer, @Nullable GridState local);
+
+    /** The index at which the object was created; 0 if it does not exist. */
+    long created(GridState state);
+
+    /** Requires that the object exists. */
+    SettingsDiff differences(List<String> keys, GridState state);
+
+    /** A program cannot omit the capacity or the policy, so it declares both unless both are the defaults. */
+    private static <S> List<String> keys(SettingsTable<S> table, S settings) {
+        S defaults = table.defaults(table.name(settings));
+        boolean bounded = table.all().stream()
+                .anyMatch(setting -> setting.role() == Role.ALWAYS_SET
+                        && !setting.text(settings).equals(setting.text(defaults)));
+        return table.values().stream()
+                .filter(setting -> setting.role() == Role.ALWAYS_SET ? bounded : setting.get(settings) != null)
+                .map(Setting::key)
+                .toList();
+    }
+
+    /** A queue, or a topic in its stored form. */
+    record OfQueue(QueueSettings settings) implements DeclaredObject {
+        public OfQueue {
+            settings = Settings.normalized(settings.withClasses(List.of()));
+        }
+
+        @Override
+        public String kind() {
+            return Names.isTopic(name()) ? "topic" : "queue";
+        }
+
+        @Override
+        public String name() {
+            return settings.name();
+        }
+
+        @Override
+        public List<String> keysOfProgram() {
+            return Names.isTemporary(name()) ? List.of() : keys(Settings.QUEUE, settings);
+        }
+
+        @Override
+        public Action declaring(Declaration declaration) {
+            return new DeclarationAction.DeclareQueue(settings, declaration);
+        }
+
+        @Override
+        public @Nullable Action adding(Answer answer, @Nullable GridState local) {
+            QueueSettings existing = ((Answer.Queue) answer).settings();
+            QueueSettings opening = Opening.of(settings, existing);
+            QueueSettings added = opening;
+            for (Setting<QueueSettings, ?> setting : Settings.QUEUE.optional()) {
+                if (setting.role() == Role.OPTIONAL && setting.get(existing) == null) {
+                    added = setting.with(added, setting.get(settings));
+                }
+            }
+            return added.equals(opening) ? null : new CatalogAction.CreateQueue(added);
+        }
+
+        @Override
+        public long created(GridState state) {
+            QueueState queue = state.queue(name());
+            return queue == null ? 0 : queue.created();
+        }
+
+        @Override
+        public SettingsDiff differences(List<String> keys, GridState state) {
+            QueueSettings stored = state.queues().get(name()).get().settings();
+            return Names.isTopic(name())
+                    ? SettingsDiff.ofValues(Settings.TOPIC, keys, Topics.fromQueue(settings), Topics.fromQueue(stored))
+                    : SettingsDiff.ofValues(Settings.QUEUE, keys, settings, stored);
+        }
+    }
+
+    record OfMap(MapSettings settings) implements DeclaredObject {
+        public OfMap {
+            settings = settings.withClasses(List.of(), List.of());
+        }
+
+        @Override
+        public String kind() {
+            return "map";
+        }
+
+        @Override
+        public String name() {
+            return settings.name();
+        }
+
+        @Override
+        public List<String> keysOfProgram() {
+            return keys(Settings.MAP, settings);
+        }
+
+        @Override
+        public Action declaring(Declaration declaration) {
+            return new DeclarationAction.DeclareMap(settings, declaration);
+        }
+
+        @Override
+        public @Nullable Action adding(Answer answer, @Nullable GridState local) {
+            Action creation = new CatalogAction.CreateMap(settings);
+            return local != null && local.hasCreated(creation) ? null : creation;
+        }
+
+        @Override
+        public long created(GridState state) {
+            MapState map = state.map(name());
+            return map == null ? 0 : map.created();
+        }
+
+        @Override
+        public SettingsDiff differences(List<String> keys, GridState state) {
+            return SettingsDiff.ofValues(
+                    Settings.MAP, keys, settings, state.maps().get(name()).get().settings());
+        }
+    }
+}

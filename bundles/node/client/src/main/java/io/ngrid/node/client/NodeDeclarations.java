@@ -1,0 +1,228 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
+import io.ngrid.api.consumer.SettingsDeclaration;
+import io.ngrid.node.command.Declaration;
+import io.ngrid.node.state.CatalogLimit;
+import io.ngrid.node.state.DeclarationRules;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.callback.TaskTimer;
+import io.ngrid.spi.finding.NodeCondition;
+import io.ngrid.spi.settings.Topics;
+import io.ngrid.spi.view.Audit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that the files, properties, listeners and programs of one node declare [Q57]. A declaration is sent before the first
+ * operation of a handle, or else in the background as soon as its object exists. Thread-safe.
+ */
+public final class NodeDeclarations {
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Name(boolean isMap, String name) {
+        Name(DeclaredObject object) {
+            this(object instanceof DeclaredObject.OfMap, object.name());
+        }
+    }
+
+    private record Started(Audit.Sink audit, long timeoutNanos, TaskTimer timer) {}
+
+    private final GridClient client;
+
+    /** In the order in which they were made. The lists are immutable, and are replaced under this object's monitor. */
+    private final Map<Name, List<ActiveDeclaration>> byObject = new ConcurrentHashMap<>();
+
+    // Guarded by this.
+    private final Map<String, UUID> runs = new HashMap<>();
+    private @Nullable Started started;
+    private boolean checking;
+
+    public NodeDeclarations(GridClient client) {
+        this.client = client;
+    }
+
+    /** Must precede the first declaration. */
+    public synchronized void start(Audit.Sink audit, long timeoutNanos) {
+        started = new Started(audit, timeoutNanos, new TaskTimer("ngrid-" + client.node() + "-declarations"));
+    }
+
+    /** See {@link io.ngrid.api.consumer.BundleAware#declare}. */
+    public SettingsDeclaration declare(Object settings, List<String> keys, String declarer, String source) {
+        ActiveDeclaration added =
+                add(objectOf(settings), new Declaration(onThisNode(declarer), null, List.copyOf(keys)), source);
+        started().timer().schedule(0, () -> check(Stream.of(added)));
+        return new SettingsDeclaration() {
+            @Override
+            public boolean isPending() {
+                return added.isPending();
+            }
+
+            @Override
+            public void close() {
+                remove(new Name(added.object), added::equals);
+            }
+        };
+    }
+
+    /**
+     * Declares the settings with which a program opens a queue, topic or map.
+     *
+     * @param bundle empty in plain Java
+     */
+    public void declareOpened(Object settings, String bundle) {
+        DeclaredObject object = objectOf(settings);
+        List<String> keys = object.keysOfProgram();
+        if (!keys.isEmpty()) {
+            String program = program(bundle);
+            var unused = add(object, new Declaration(onThisNode(program), run(program), keys), program);
+        }
+    }
+
+    /**
+     * Like {@link #declareOpened}, for a call that supersedes the program's previous one with the same keys.
+     *
+     * @return whether that call had other values
+     */
+    synchronized boolean redeclare(QueueSettings settings, String bundle) {
+        DeclaredObject object = objectOf(settings);
+        UUID run = run(program(bundle));
+        boolean superseded = remove(
+                new Name(object),
+                each -> run.equals(each.declaration.run())
+                        && each.declaration.keys().equals(object.keysOfProgram())
+                        && !each.object.equals(object));
+        declareOpened(settings, bundle);
+        return superseded;
+    }
+
+    /** The ID of a bundle changes when it is installed again. */
+    private static String program(String bundle) {
+        int id = bundle.lastIndexOf(" [");
+        return bundle.isEmpty() ? "the program" : "bundle " + (id < 0 ? bundle : bundle.substring(0, id));
+    }
+
+    private String onThisNode(String declarer) {
+        return client.node() + " " + declarer;
+    }
+
+    private synchronized UUID run(String program) {
+        return runs.computeIfAbsent(program, name -> UUID.randomUUID());
+    }
+
+    private static DeclaredObject objectOf(Object settings) {
+        if (settings instanceof MapSettings map) {
+            return new DeclaredObject.OfMap(map);
+        }
+        return new DeclaredObject.OfQueue(
+                settings instanceof TopicSettings topic ? Topics.asQueue(topic) : (QueueSettings) settings);
+    }
+
+    private synchronized Started started() {
+        return Objects.requireNonNull(started);
+    }
+
+    private synchronized ActiveDeclaration add(DeclaredObject object, Declaration declaration, String source) {
+        List<ActiveDeclaration> all = new ArrayList<>(byObject.getOrDefault(new Name(object), List.of()));
+        List<ActiveDeclaration> own = all.stream()
+                .filter(each -> each.declaration.declarer().equals(declaration.declarer()))
+                .toList();
+        for (ActiveDeclaration earlier : own) {
+            if (!declaration.isComplete() && earlier.object.equals(object)) {
+                return earlier;
+            }
+        }
+        Started with = started();
+        ActiveDeclaration added =
+                new ActiveDeclaration(object, declaration, source, client, with.audit(), with.timeoutNanos());
+        if (own.size() >= (declaration.isComplete() ? 1 : DeclarationRules.MAX_VALUES)) {
+            added.replace(own.get(0));
+            all.remove(own.get(0));
+        }
+        all.add(added);
+        byObject.put(new Name(object), List.copyOf(all));
+        if (!checking) {
+            with.timer().repeat(CHECK_NANOS, this::checkAll);
+            checking = true;
+        }
+        return added;
+    }
+
+    /** Returns whether any declaration was selected. */
+    private synchronized boolean remove(Name name, Predicate<ActiveDeclaration> selected) {
+        List<ActiveDeclaration> rest = new ArrayList<>(byObject.getOrDefault(name, List.of()));
+        List<ActiveDeclaration> removed = rest.stream().filter(selected).toList();
+        removed.forEach(ActiveDeclaration::close);
+        rest.removeAll(removed);
+        byObject.compute(name, (key, all) -> rest.isEmpty() ? null : List.copyOf(rest));
+        return !removed.isEmpty();
+    }
+
+    /** Ends the run of a bundle, so that its next start can be an edit or a rollback. */
+    public synchronized void bundleStopped(String bundle) {
+        UUID run = runs.remove(program(bundle));
+        if (run != null) {
+            byObject.keySet().forEach(name -> remove(name, each -> run.equals(each.declaration.run())));
+        }
+    }
+
+    /** Whether the cluster has yet to respond to a declaration of a queue, topic or map. */
+    boolean isPending(RecordedSettings.Lookup object) {
+        return of(object).stream().anyMatch(ActiveDeclaration::isPending);
+    }
+
+    /** Sends the pending declarations of an object that exists, one after another. */
+    CompletableFuture<?> send(RecordedSettings.Lookup object) {
+        CompletableFuture<?> sent = CompletableFuture.completedFuture(null);
+        for (ActiveDeclaration each : of(object)) {
+            sent = sent.thenCompose(earlier -> each.sendIfPending());
+        }
+        return sent;
+    }
+
+    private List<ActiveDeclaration> of(RecordedSettings.Lookup object) {
+        return byObject.getOrDefault(new Name(object.isMap(), object.name()), List.of());
+    }
+
+    private Stream<ActiveDeclaration> all() {
+        return byObject.values().stream().flatMap(List::stream);
+    }
+
+    private void checkAll() {
+        check(all());
+        GridState state = client.state();
+        if (state != null && byObject.size() > CatalogLimit.MAX) { // a program may keep generating names
+            byObject.keySet()
+                    .forEach(name ->
+                            remove(name, each -> !each.declaration.isComplete() && each.object.created(state) == 0));
+        }
+    }
+
+    private void check(Stream<ActiveDeclaration> declarations) {
+        GridState state = client.state();
+        if (state != null && client.canServe()) {
+            declarations.forEach(each -> each.check(state));
+        }
+    }
+
+    /** The declarations that are not in effect. */
+    public Stream<NodeCondition> conditions() {
+        return all().map(ActiveDeclaration::condition).filter(Objects::nonNull);
+    }
+
+    public void close() {
+        started().timer().close();
+    }
+}

@@ -1,0 +1,37 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import org.jspecify.annotations.Nullable;
+
+/** Reduces a creation to what a handle asks of a queue or map that exists: its codecs and classes. Other settings are declarations [Q57]. */
+final class Opening {
+    private Opening() {}
+
+    /**
+     * Returns the reduced creation.
+     *
+     * @param existing the settings of a queue. A creation must repeat its capacity and policy, which it cannot change. Null for a map
+     */
+    static Action of(Action creation, @Nullable QueueSettings existing) {
+        if (creation instanceof CatalogAction.CreateQueue queue) {
+            return existing == null ? creation : new CatalogAction.CreateQueue(of(queue.settings(), existing));
+        }
+        MapSettings map = ((CatalogAction.CreateMap) creation).settings();
+        return new CatalogAction.CreateMap(
+                new MapSettings(map.name(), map.keyCodec(), map.keyClasses(), map.valueCodec(), map.valueClasses()));
+    }
+
+    static QueueSettings of(QueueSettings own, QueueSettings existing) {
+        return new QueueSettings(
+                own.name(),
+                own.codec(),
+                own.classes(),
+                existing.capacity(),
+                existing.fullPolicy(),
+                DeliverySettings.UNSET);
+    }
+}

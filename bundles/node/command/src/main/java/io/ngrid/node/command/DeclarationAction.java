@@ -1,0 +1,90 @@
+package io.ngrid.node.command;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.spi.settings.Settings;
+
+/** Actions that record what files and programs declare, and apply their edits [Q57]. They never create a queue or map. */
+public sealed interface DeclarationAction extends Action {
+    @Override
+    default long bytes() {
+        return 0;
+    }
+
+    @Override
+    default Footprint footprint(StateView state) {
+        return Footprint.NONE;
+    }
+
+    /** Declares settings of a queue or topic. Returns {@link Result.Declared}, or {@link Result.Failed} if its edits are refused. */
+    record DeclareQueue(QueueSettings settings, Declaration declaration) implements DeclarationAction {
+        public DeclareQueue {
+            settings = Settings.normalized(settings);
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.DECLARE_QUEUE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeExtended(out, settings);
+            declaration.write(out);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.declarations().execute(this);
+        }
+    }
+
+    /** Declares settings of a map, as {@link DeclareQueue} does for a queue. */
+    record DeclareMap(MapSettings settings, Declaration declaration) implements DeclarationAction {
+        @Override
+        public Opcode opcode() {
+            return Opcode.DECLARE_MAP;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeExtended(out, settings);
+            declaration.write(out);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.declarations().execute(this);
+        }
+    }
+
+    /** Replaces the record of a queue, topic or map that a restore has created. Returns {@link Result.Done}. */
+    record Restore(boolean isMap, String name, DeclarationRecord record) implements DeclarationAction {
+        @Override
+        public Opcode opcode() {
+            return Opcode.RESTORE_DECLARATIONS;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.bool(isMap);
+            out.string(name);
+            record.write(out);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.declarations().execute(this);
+        }
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(DeclareQueue action);
+
+        Result execute(DeclareMap action);
+
+        Result execute(Restore action);
+    }
+}

@@ -1,0 +1,123 @@
+package io.ngrid.node.command;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cluster remembers of the declarations of one queue, topic or map [Q57]. Values are texts that are only compared. Immutable.
+ *
+ * @param unrecordedBelow a command may have changed the settings below this feature level before the record began; 0 if the record is as
+ *     old as its object
+ * @param keys the history of each key that has been declared, or changed by a command
+ * @param declarers ordered by their latest declaration, the most recent one last
+ */
+public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, List<Declarer> declarers) {
+    public static final DeclarationRecord EMPTY = new DeclarationRecord(0, Map.of(), List.of());
+
+    /**
+     * The history of one key.
+     *
+     * @param commanded whether a command has changed it
+     * @param applied the declared value that was applied last, or an empty text if that was a deletion; null if none has been
+     * @param known the values that were declared most recently, the latest one last
+     */
+    public record History(boolean commanded, @Nullable String applied, List<String> known) {
+        public static final History NONE = new History(false, null, List.of());
+    }
+
+    /**
+     * The values that one source has declared, by key.
+     *
+     * @param run see {@link Declaration#run}
+     * @param isFirstRun whether the record has no earlier run of this source
+     * @param previous the values of the last earlier run that has declared the key
+     */
+    public record Declarer(
+            String name,
+            @Nullable UUID run,
+            boolean isFirstRun,
+            Map<String, List<String>> current,
+            Map<String, List<String>> previous) {
+        public Declarer {
+            current = sorted(current);
+            previous = sorted(previous);
+        }
+    }
+
+    public DeclarationRecord {
+        keys = sorted(keys);
+        declarers = List.copyOf(declarers);
+    }
+
+    /** Equal records must have equal bytes. */
+    private static <V> Map<String, V> sorted(Map<String, V> map) {
+        return map.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(map));
+    }
+
+    public History history(String key) {
+        return keys.getOrDefault(key, History.NONE);
+    }
+
+    /** The same record for an object that has existed at a feature level without records. */
+    public DeclarationRecord unrecordedAt(int level) {
+        return new DeclarationRecord(level + 1, keys, declarers);
+    }
+
+    public void write(ByteWriter out) {
+        out.varint(unrecordedBelow);
+        write(out, keys, (to, history) -> {
+            to.bool(history.commanded());
+            to.optionalString(history.applied());
+            to.strings(history.known());
+        });
+        out.varint(declarers.size());
+        for (Declarer declarer : declarers) {
+            out.string(declarer.name());
+            Declaration.writeRun(out, declarer.run());
+            out.bool(declarer.isFirstRun());
+            write(out, declarer.current(), ByteWriter::strings);
+            write(out, declarer.previous(), ByteWriter::strings);
+        }
+    }
+
+    private static <V> void write(ByteWriter out, Map<String, V> map, BiConsumer<ByteWriter, V> value) {
+        out.varint(map.size());
+        map.forEach((key, each) -> {
+            out.string(key);
+            value.accept(out, each);
+        });
+    }
+
+    /**
+     * Reads a record.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static DeclarationRecord read(ByteReader in) {
+        return new DeclarationRecord(
+                in.integer(),
+                read(in, from -> new History(from.bool(), from.optionalString(), from.strings())),
+                in.list(
+                        in.varint(),
+                        from -> new Declarer(
+                                from.string(),
+                                Declaration.readRun(from),
+                                from.bool(),
+                                read(from, ByteReader::strings),
+                                read(from, ByteReader::strings))));
+    }
+
+    private static <V> Map<String, V> read(ByteReader in, Function<ByteReader, V> value) {
+        Map<String, V> map = new TreeMap<>();
+        for (long left = in.varint(); left > 0; left--) {
+            map.put(in.string(), value.apply(in));
+        }
+        return map;
+    }
+}

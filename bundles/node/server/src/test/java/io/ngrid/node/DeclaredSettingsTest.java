@@ -1,0 +1,255 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Durability;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.TopicSettings;
+import io.ngrid.node.client.ListenerHost;
+import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.finding.FindingType;
+import io.ngrid.spi.finding.NodeCondition;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The declarations of programs on a real node [Q57]. {@code DeclarationsTest} has the table of cases. */
+class DeclaredSettingsTest {
+    private static final Codec<String> TEXT = Codecs.string();
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration WEEK = Duration.ofDays(7);
+    private static final QueueSettings ORDERS = QueueSettings.of("orders", "string");
+    private static final MapSettings CARTS = MapSettings.of("carts", "string", "string");
+    private static final HeaderFilter EU = HeaderFilter.parse("region=eu");
+    private static final HeaderFilter US = HeaderFilter.parse("region=us");
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+
+    @BeforeEach
+    void start() {
+        cluster = new TestCluster(directory, 1, NGridNodes::start)
+                .with(config -> config.durability(Durability.OS))
+                .start()
+                .awaitReady();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private NGridNode node() {
+        return cluster.node(1);
+    }
+
+    private void restart() {
+        cluster.stop(1);
+        cluster.start(1);
+    }
+
+    private static QueueSettings expiring(@Nullable Duration ttl) {
+        return ORDERS.with(DeliverySettings.UNSET.withElementTtl(ttl));
+    }
+
+    private QueueSettings stored(String queue) {
+        node().catchUp();
+        return node().queueSettings(queue).orElseThrow();
+    }
+
+    private List<String> differences() {
+        return ((ConditionHost) node())
+                .conditions().values().stream()
+                        .flatMap(List::stream)
+                        .filter(condition -> condition.is(FindingType.FILE_DIFFERS))
+                        .map(NodeCondition::summary)
+                        .toList();
+    }
+
+    private List<String> events(String action) {
+        return ((NodeView) node())
+                .events().stream()
+                        .filter(event -> event.action().equals(action))
+                        .map(event -> event.user() + " " + event.succeeded() + " " + event.result())
+                        .toList();
+    }
+
+    @Test
+    void removedTtlStaysRemovedAndIsReported() {
+        DistributedQueue<String> orders = node().queue(expiring(HOUR), TEXT);
+        DistributedMap<String, String> carts = node().map(CARTS.withTtl(HOUR), TEXT, TEXT);
+        orders.add("1");
+        carts.put("ann", "tea");
+
+        node().changeQueue(ORDERS);
+        node().changeMap(CARTS);
+        node().catchUp();
+        orders.add("2");
+        carts.put("bob", "tea");
+        restart();
+        node().queue(expiring(HOUR), TEXT).add("3");
+        node().map(CARTS.withTtl(HOUR), TEXT, TEXT).put("eve", "tea");
+
+        assertThat(stored("orders")).isEqualTo(ORDERS);
+        assertThat(node().maps()).containsExactly(CARTS);
+        await().untilAsserted(() -> assertThat(differences())
+                .containsExactlyInAnyOrder(
+                        "the program differs from the cluster's settings: element.ttl = 1h (cluster: not set);"
+                                + " to change the cluster: ngrid:queue-set --element-ttl 1h orders",
+                        "the program differs from the cluster's settings: ttl = 1h (cluster: not set);"
+                                + " to change the cluster: ngrid:map-set --ttl 1h carts"));
+        node().changeQueue(expiring(HOUR));
+        node().changeMap(CARTS.withTtl(HOUR));
+        await().untilAsserted(() -> assertThat(differences()).isEmpty());
+    }
+
+    @Test
+    void editAppliesBeforeTheFirstOperationAndIsAudited() {
+        node().queue(ORDERS.withCapacity(2).withFullPolicy(FullPolicy.DROP_OLDEST), TEXT)
+                .add("0");
+        restart();
+
+        DistributedQueue<String> orders = node().queue(ORDERS.withCapacity(1000), TEXT);
+        Stream.of("1", "2", "3").map(orders::offerAsync).toList().forEach(CompletableFuture::join);
+
+        assertThat(orders.browse(0, 9)).containsExactly("0", "1", "2", "3");
+        assertThat(events("queue-set"))
+                .containsExactly(
+                        "the program true changed capacity from '2' to '1000', full.policy from 'drop-oldest' to 'reject'");
+    }
+
+    @Test
+    void editAppliesWithoutAnOperation() {
+        node().topic(TopicSettings.of("news", "string").withDedupWindow(HOUR), TEXT)
+                .publish("1");
+        restart();
+
+        var unused = node().topic(TopicSettings.of("news", "string").withDedupWindow(WEEK), TEXT);
+
+        await().untilAsserted(() -> assertThat(node().topics())
+                .extracting(TopicSettings::dedupWindow)
+                .containsExactly(WEEK));
+    }
+
+    @Test
+    void openingByNameChangesAndWritesNothing() {
+        QueueSettings bounded = expiring(HOUR).withCapacity(5);
+        node().queue(bounded, TEXT).add("1");
+        long index = ((NodeView) node()).statusNow().applied().index();
+
+        assertThat(node().queue("orders", TEXT).size()).isOne();
+        assertThat(node().queue(bounded, TEXT).size()).isOne();
+
+        assertThat(((NodeView) node()).statusNow().applied().index()).isEqualTo(index);
+        assertThat(stored("orders")).isEqualTo(bounded);
+    }
+
+    @Test
+    void refusedEditIsReportedAndRetriedWhileTheHandleWorks() {
+        node().queue("orders", TEXT).addAll(List.of("1", "2", "3"));
+
+        DistributedQueue<String> orders = node().queue(ORDERS.withCapacity(2), TEXT);
+
+        assertThat(orders.size()).isEqualTo(3);
+        String reason = "queue orders has 3 elements, more than capacity = 2";
+        await().untilAsserted(() ->
+                assertThat(differences()).containsExactly("the program is refused and will be retried: " + reason));
+        assertThat(orders.poll()).isEqualTo("1");
+        await().untilAsserted(() -> assertThat(events("queue-set"))
+                .containsExactly(
+                        "the program true changed capacity from 'none' to '2'", "the program false " + reason));
+        await().untilAsserted(() -> assertThat(differences()).isEmpty());
+    }
+
+    @Test
+    void recreatedQueueKeepsItsValuesAndGetsTheOthers() {
+        DistributedQueue<String> orders = node().queue(expiring(HOUR).withCapacity(5), TEXT);
+        orders.add("1");
+
+        node().deleteQueue("orders", true);
+        node().createQueue(expiring(WEEK));
+        orders.add("2");
+
+        await().untilAsserted(() ->
+                assertThat(stored("orders")).isEqualTo(expiring(WEEK).withCapacity(5)));
+    }
+
+    @Test
+    void eachStartOfABundleIsARun() {
+        ListenerHost host = (ListenerHost) node();
+        int id = 0;
+        for (Duration ttl : List.of(HOUR, WEEK, HOUR)) {
+            String bundle = "shop [" + ++id + "]";
+            host.withLocksOf(bundle).queue(expiring(ttl), TEXT).add("1");
+            assertThat(stored("orders")).isEqualTo(expiring(ttl));
+            host.closeLocks(bundle);
+        }
+    }
+
+    @Test
+    void restartedSubscriberKeepsTheNewerFilter() {
+        ListenerHost host = (ListenerHost) node();
+        host.withLocksOf("old [1]").topic("news", TEXT).subscribe("all", EU);
+        host.withLocksOf("new [2]").topic("news", TEXT).subscribe("all", HeaderFilter.ALL);
+
+        host.closeLocks("old [1]");
+        DistributedTopic<String> news = host.withLocksOf("old [1]").topic("news", TEXT);
+        DistributedQueue<String> all = news.subscribe("all", EU);
+
+        news.publish("anywhere");
+        assertThat(all.poll()).isEqualTo("anywhere");
+    }
+
+    @Test
+    void runningProgramCanSwitchItsFilter() {
+        for (int run = 0; run < 2; run++) {
+            for (HeaderFilter filter : List.of(EU, US, EU, US, EU)) {
+                node().topic("news", TEXT).subscribe("some", filter);
+                assertThat(stored("news.some").deliveries().filter()).isEqualTo(filter);
+            }
+            restart();
+        }
+    }
+
+    @Test
+    void subscriptionAdoptsOnlyAnUnusedQueue() {
+        assertThat(node().queue("news.unused", TEXT).size()).isZero();
+        DistributedQueue<String> used = node().queue("news.used", TEXT);
+        used.add("order");
+        assertThat(used.poll()).isEqualTo("order");
+        DistributedTopic<String> news = node().topic("news", TEXT);
+
+        DistributedQueue<String> adopted = news.subscribe("unused", HeaderFilter.ALL);
+        assertThatThrownBy(() -> news.subscribe("used", HeaderFilter.ALL))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("ngrid:queue-set --topic news news.used");
+
+        news.publish("1");
+        assertThat(adopted.size()).isOne();
+        assertThat(used.size()).isZero();
+    }
+}

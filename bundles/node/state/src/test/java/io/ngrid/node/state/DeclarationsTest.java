@@ -1,0 +1,282 @@
+package io.ngrid.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Declaration;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeclarationRecord;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.Setting;
+import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.SettingsTable;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The table of cases of [Q57]. */
+class DeclarationsTest {
+    /**
+     * Each step is one of these, where a, b and c are nodes. The checkpoint is written and read after each step.
+     *
+     * <ul>
+     *   <li>{@code open}, {@code create} or {@code old}: a handle, a command or a cluster at level 14 creates the object
+     *   <li>{@code file a} or {@code program a}: a declaration; {@code restart a}: the program's next run
+     *   <li>{@code set}: a command; {@code recreate}: a deletion and a creation by command; {@code ensure}: a repeated creation
+     *   <li>{@code is}: the expected values
+     * </ul>
+     *
+     * A value without a key is the time to live, and such a case runs for a queue and for a map.
+     */
+    private static final String CASES = """
+            an edited file applies | open 1h; file a 1h; file a 2h; is 2h
+            an edited program applies | open 1h; program a 1h; restart a; program a 2h; is 2h
+            an added key applies | open; file a; file a 1h; is 1h
+            an explicit none applies | open 1h; file a 1h; set 7d; file a none; is none
+            a repeated file keeps a command's value | open 1h; file a 1h; set 7d; file a 1h; is 7d
+            a repeated file keeps a removal | open 1h; file a 1h; set none; file a 1h; is none
+            a restarted program keeps a removal | open 1h; program a 1h; set none; program a 1h; restart a; program a 1h; is none
+            a new node keeps a removal | open 1h; file a 1h; set none; file b 1h; program c 1h; is none
+            a repeated creation keeps a removal | create 1h; set none; ensure 1h; is none
+            a late creation keeps a deletion | open 1h; file a 1h; file a; ensure 1h; is none
+            an edit replaces a command's value | open 1h; file a 1h; set 7d; file a 2h; is 2h
+            a rollout applies once | open 1h; file a 1h; file b 1h; file a 2h; is 2h; set 7d; file b 2h; is 7d
+            an old node does not undo a rollout | open 1h; file a 1h; file b 1h; file a 2h; file b 1h; is 2h
+            a slow node does not undo the next rollout | open 1h; file a 1h; file b 1h; file a 2h; file a 3h; file b 2h; is 3h
+            a rollback applies | open 1h; file a 1h; file b 1h; file a 2h; file a 1h; is 1h
+            a rollback applies once | open 1h; file a 1h; file b 1h; file a 2h; file b 2h; file a 1h; set 7d; file b 1h; is 7d
+            a program's rollback applies | open 1h; program a 1h; restart a; program a 2h; restart a; program a 1h; is 1h
+            a rollout applies again after its rollback | open 1h; file a 1h; file a 2h; file a 1h; file a 2h; is 2h
+            a new node's new value applies | open 1h; file a 1h; file b 2h; is 2h
+            a superseded value does not return with a new node | open 1h; file a 1h; file a 2h; file b 1h; program c 1h; is 2h
+            differing nodes do not alternate | open 1h; file a 1h; file b 2h; file a 1h; is 2h; file b 2h; file a 1h; is 2h
+            a file and a program do not alternate | open 1h; file a 1h; program a 2h; file a 1h; restart a; program a 2h; file a 1h; is 2h
+            two handles do not alternate | open 1h; program a 1h; program a 2h; program a 1h; is 2h; restart a; program a 1h; is 2h
+            two handles keep a command's value | open 1h; program a 1h; program a 2h; set 7d; restart a; program a 2h; program a 1h; is 7d
+            a rare handle does not replace a current one | open 1h; program a 1h; program a 2h; restart a; program a 2h; restart a; program a 2h; program a 1h; is 2h
+            a deleted key is reset | open 1h; file a 1h; file a; is none
+            a deleted key keeps a command's value | open 1h; file a 1h; set 7d; file a; is 7d
+            a deleted key keeps another node's edit | open 1h; file a 1h; file b 2h; file a; is 2h
+            an old node does not undo a deletion | open 1h; file a 1h; file b 1h; file a; file b 1h; file c 1h; is none
+            the rollback of a deletion applies | open 1h; file a 1h; file a; file a 1h; is 1h
+            a file that never had a key leaves it | open 1h; file a 1h; file b; file b; is 1h
+            a key that a program omits stays | open 1h; program a 1h; restart a; program a; is 1h
+            a key that a program omitted once is no edit | open 1h; program a 1h; set none; restart a; program a; restart a; program a 1h; is none
+            an object opened by name gets its first declaration | open; program a 1h; is 1h
+            a first declaration keeps a command's value | open; set 7d; program a 1h; file b 2h; is 7d; file b 3h; is 3h
+            a first declaration keeps a created value | create 7d; file a 1h; is 7d
+            a file takes over an equal value | create 1h; file a 1h; file b 2h; is 2h
+            a recreated object keeps its value | open 1h; file a 1h; recreate 7d; file a 1h; is 7d
+            a recreated object gets the values that it lacks | open 1h; file a 1h; recreate; file a 1h; is 1h
+            an older object only records first declarations | old 7d; file a 7d; file b 1h; program c 2h; is 7d
+            an older object keeps a removal | old; file a 1h; file a 1h; ensure 1h; is none
+            an older object gets an edit | old 7d; file a 1h; file b 1h; file a 2h; is 2h; file c 1h; is 2h
+            an older object gets an added key | old; file a; file a 1h; is 1h
+            an older object resets a deleted key | old 1h; file a 1h; file a; is none
+            an older object keeps a value that was not declared | old 7d; file a 1h; file a; is 7d
+            each key is compared separately | open 1h capacity=5; file a 1h capacity=5; set capacity=9; file a 2h capacity=5; is 2h capacity=9
+            deleted bounds are reset | open; file a capacity=5 full.policy=drop-oldest; file a; is capacity=none full.policy=reject
+            a deleted key with a default is reset | open; file a max.deliveries=3 order=strict; file a; is max.deliveries=20 order=normal
+            a deleted topic keeps the subscription | open; file a topic=t filter=k=v; file a; is topic=t filter=k=v
+            a deleted filter is reset | open; file a topic=t filter=k=v; file a topic=t; is topic=t filter=all
+            a listener's deleted filter is reset | open topic=t; file a filter=k=v; file a; is topic=t filter=all
+            an old listener keeps the new filter | open topic=t; file a filter=k=v; file b filter=all; file a filter=k=v; is filter=all
+            long values are compared completely | open; file a topic=t filter=k=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa1; \
+            file a topic=t filter=k=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa2; is filter=k=aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa2
+            """;
+
+    private record Kind<S>(
+            SettingsTable<S> table,
+            String ttl,
+            Function<GridState, S> stored,
+            Function<S, Action> open,
+            BiFunction<S, Boolean, Action> define,
+            BiFunction<S, Declaration, Action> declare,
+            Action delete) {
+        @Override
+        public String toString() {
+            return table.kind();
+        }
+    }
+
+    private static final Kind<QueueSettings> QUEUE = new Kind<>(
+            Settings.QUEUE,
+            "element.ttl",
+            state -> state.queues().get("o").get().settings(),
+            CatalogAction.CreateQueue::new,
+            CatalogAction.DefineQueue::new,
+            DeclarationAction.DeclareQueue::new,
+            new CatalogAction.DeleteQueue("o", "", true));
+
+    private static final Kind<MapSettings> MAP = new Kind<>(
+            Settings.MAP,
+            "ttl",
+            state -> state.maps().get("o").get().settings(),
+            CatalogAction.CreateMap::new,
+            CatalogAction.DefineMap::new,
+            DeclarationAction.DeclareMap::new,
+            new CatalogAction.DeleteMap("o", true));
+
+    private final TestGrid grid = TestGrid.withSession();
+    private final Map<String, Integer> runs = new HashMap<>();
+
+    static Stream<Object[]> cases() {
+        return CASES.lines()
+                .map(line -> line.split(" \\| ", -1))
+                .flatMap(row -> (row[1].contains("=") ? Stream.of(QUEUE) : Stream.of(QUEUE, MAP))
+                        .map(kind -> new Object[] {row[0], kind, row[1]}));
+    }
+
+    @ParameterizedTest(name = "{0} ({1})")
+    @MethodSource("cases")
+    void follows(String title, Kind<?> kind, String steps) throws IOException {
+        for (String step : steps.split("; ", -1)) {
+            run(kind, step);
+            ByteArrayOutputStream checkpoint = new ByteArrayOutputStream();
+            StateCodec.write(grid.state, new DataOutputStream(checkpoint));
+            assertThat(StateCodec.read(new DataInputStream(new ByteArrayInputStream(checkpoint.toByteArray())))
+                            .declarations())
+                    .isEqualTo(grid.state.declarations());
+        }
+    }
+
+    private <S> void run(Kind<S> kind, String step) {
+        assertThat(attempt(kind, step)).as(step).isNotInstanceOf(Result.Failed.class);
+    }
+
+    private <S> Result attempt(Kind<S> kind, String step) {
+        List<String> words = List.of(step.split(" ", -1));
+        String verb = words.get(0);
+        boolean hasNode = List.of("file", "program", "restart").contains(verb);
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String word : words.subList(hasNode ? 2 : 1, words.size())) {
+            String[] pair = word.split("=", 2);
+            values.put(pair.length == 1 ? kind.ttl() : pair[0], pair[pair.length - 1]);
+        }
+        S given = with(kind, kind.table().defaults("o"), values);
+        List<String> keys = List.copyOf(values.keySet());
+        if (grid.state.level() == FeatureLevel.FIRST) {
+            grid.upgradeTo(verb.equals("old") ? FeatureLevel.DECLARATIONS - 1 : FeatureLevel.DECLARATIONS);
+        }
+        switch (verb) {
+            case "old" -> {
+                grid.run(kind.open().apply(given));
+                grid.upgradeTo(FeatureLevel.DECLARATIONS);
+            }
+            case "restart" -> runs.merge(words.get(1), 1, Integer::sum);
+            case "recreate" -> {
+                grid.run(kind.delete());
+                return grid.run(kind.define().apply(given, false));
+            }
+            case "is" ->
+                values.forEach((key, value) -> assertThat(
+                                setting(kind, key).text(kind.stored().apply(grid.state)))
+                        .as(key)
+                        .isEqualTo(value));
+            default -> {
+                return grid.run(
+                        switch (verb) {
+                            case "open" -> kind.open().apply(given);
+                            case "create", "ensure" -> kind.define().apply(given, false);
+                            case "set" ->
+                                kind.define().apply(with(kind, kind.stored().apply(grid.state), values), true);
+                            case "file" -> kind.declare().apply(given, new Declaration(words.get(1), null, keys));
+                            case "program" -> {
+                                UUID run = new UUID(0, runs.getOrDefault(words.get(1), 0));
+                                yield kind.declare()
+                                        .apply(given, new Declaration("program " + words.get(1), run, keys));
+                            }
+                            default -> throw new IllegalArgumentException(step);
+                        });
+            }
+        }
+        return new Result.Done();
+    }
+
+    private static <S> Setting<S, ?> setting(Kind<S> kind, String key) {
+        return kind.table().all().stream()
+                .filter(each -> each.key().equals(key))
+                .findAny()
+                .orElseThrow();
+    }
+
+    private static <S> S with(Kind<S> kind, S settings, Map<String, String> values) {
+        S result = settings;
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            Setting<S, ?> setting = setting(kind, value.getKey());
+            result = setting.with(result, setting.parse(value.getValue()));
+        }
+        return result;
+    }
+
+    @Test
+    void refusedEditChangesNothingAndAppliesWhenItIsRepeated() {
+        run(QUEUE, "open");
+        run(QUEUE, "file a 1h capacity=5");
+        grid.run(TestGrid.offer("o", "1", "2", "3"));
+
+        assertThat(attempt(QUEUE, "file a 2h capacity=2"))
+                .isEqualTo(new Result.Failed(
+                        Result.Reason.OTHER_SETTINGS, "queue o has 3 elements, more than capacity = 2"));
+        run(QUEUE, "is 1h capacity=5");
+
+        grid.run(TestGrid.poll("o"));
+        assertThat(attempt(QUEUE, "file a 2h capacity=2"))
+                .isEqualTo(new Result.Declared(
+                        grid.state.appliedIndex(), "capacity from '5' to '2', element.ttl from '1h' to '2h'"));
+    }
+
+    @Test
+    void programWithAnotherCodecChangesNothing() {
+        run(MAP, "open");
+        MapSettings other = MapSettings.of("o", "bytes", "bytes").withTtl(Duration.ofHours(1));
+
+        Declaration declaration = new Declaration("a", new UUID(0, 0), List.of("ttl"));
+        assertThat(grid.run(new DeclarationAction.DeclareMap(other, declaration)))
+                .isInstanceOf(Result.Failed.class);
+        run(MAP, "is none");
+    }
+
+    @Test
+    void olderObjectGetsTheKeysThatItsLevelLacked() {
+        grid.upgradeTo(FeatureLevel.DELIVERY_LIMITS - 1);
+        run(QUEUE, "old");
+
+        run(QUEUE, "file a 1h in.flight.max=3");
+
+        run(QUEUE, "is none in.flight.max=3");
+    }
+
+    @Test
+    void recordIsBoundedAndEndsWithItsObject() {
+        run(QUEUE, "open");
+        for (int i = 1; i <= 2 * DeclarationRules.MAX_DECLARERS; i++) {
+            run(QUEUE, "file node-" + i + " capacity=" + i);
+        }
+
+        DeclarationRecord record = grid.state.declarations().ofQueue("o");
+        assertThat(record.declarers()).hasSize(DeclarationRules.MAX_DECLARERS);
+        assertThat(record.history("capacity").known()).hasSize(DeclarationRules.MAX_VALUES);
+        grid.run(QUEUE.delete());
+        assertThat(grid.state.declarations()).isEqualTo(DeclarationRecords.NONE);
+    }
+}
