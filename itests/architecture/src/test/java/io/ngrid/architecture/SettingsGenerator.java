@@ -136,7 +136,7 @@ record SettingsGenerator(GeneratedFiles files) {
                 kind,
                 "factoryPid",
                 "A " + kind
-                        + " that is replicated to all nodes. It is created with the settings of the first node that declares it.",
+                        + " that is replicated to all nodes. An edited setting applies to the whole cluster.",
                 keys(settings));
     }
 
