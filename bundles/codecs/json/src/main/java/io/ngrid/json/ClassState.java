@@ -38,7 +38,7 @@ final class ClassState {
         STORED,
         /** Left out or converted on purpose, so its value may differ. */
         EXCLUDED,
-        /** Without a getter, and private or of a type such as a lock. The manual documents it as not stored. */
+        /** Without a getter, and private or of a type such as a lock. */
         PRIVATE,
         /** Visible to other classes, but not to Jackson. */
         OVERLOOKED
@@ -59,6 +59,12 @@ final class ClassState {
             Predicate<String> ignored) {
         Slot excluded() {
             return new Slot(field, Role.EXCLUDED, property, getter, ignored);
+        }
+
+        /** Whether the field holds a lock, a plain object for {@code synchronized}, or something similar. */
+        boolean holdsProcessLocal(Object owner) {
+            Object value = get(owner);
+            return value != null && (value.getClass() == Object.class || JdkValues.isProcessLocal(field.getType()));
         }
 
         @Nullable

@@ -89,6 +89,10 @@ record Difference(String path, String problem) {
                         + "\"), or make it transient and leave it out of equals");
     }
 
+    static Difference ofUnknownField(String field) {
+        return ofLostField(field, "because Jackson does not find it under its name");
+    }
+
     static Difference ofAlias() {
         return of("it has a @JsonAlias, so an equal key may be stored under the other name; remove the alias, and keep"
                 + " the name of the existing entries with @JsonProperty");

@@ -5,32 +5,20 @@ import io.ngrid.api.CodecException;
 import io.ngrid.json.ClassState.Role;
 import io.ngrid.json.ClassState.Slot;
 import java.io.IOException;
-import java.lang.reflect.Field;
+import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides whether the decoded copy of an object is good enough for the object to be stored. Thread-safe. */
 final class RoundTripCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(RoundTripCheck.class);
-
-    /** Its values are of a JDK class, so they retain neither this bundle nor the application's. */
-    private static final ClassValue<AtomicBoolean> WARNED = new ClassValue<>() {
-        @Override
-        protected AtomicBoolean computeValue(Class<?> type) {
-            return new AtomicBoolean();
-        }
-    };
-
     private final ObjectMapper mapper;
     private final boolean untyped;
     private final boolean keys;
@@ -79,23 +67,7 @@ final class RoundTripCheck {
         }
         StateComparison comparison = new StateComparison(this::state, keys);
         Difference difference = comparison.compare(object, copy, ClassState.NONE_IGNORED);
-        if (difference == null && keys) {
-            difference = asKey(object, copy, bytes, comparison.withCustomEquals);
-        }
-        if (difference == null) {
-            comparison.tolerated.forEach(RoundTripCheck::warn);
-        }
-        return difference;
-    }
-
-    private static void warn(Field field) {
-        if (!WARNED.get(field.getDeclaringClass()).getAndSet(true)) {
-            LOG.warn(
-                    "class={} field={}: codec json does not store this field, so its value is lost. Annotate it with"
-                            + " @JsonProperty to store it, or declare it transient",
-                    field.getDeclaringClass().getName(),
-                    field.getName());
-        }
+        return difference == null && keys ? asKey(object, copy, bytes, comparison.withCustomEquals) : difference;
     }
 
     /** Unequal keys cannot share their bytes if each key equals what its bytes decode to. */
@@ -135,7 +107,7 @@ final class RoundTripCheck {
         }
     }
 
-    /** A codec without a type decodes to maps, lists and scalars by design, so only lost digits count. */
+    /** A codec without a type decodes to maps, lists and scalars by design, so only lost digits and lost fields count. */
     private @Nullable Difference asPlainJson(@Nullable Object object, @Nullable Object json) {
         if (object == null || json == null) {
             return null;
@@ -163,7 +135,47 @@ final class RoundTripCheck {
                 return difference.at(slot.field().getName());
             }
         }
+        return unwrittenField(object, members);
+    }
+
+    /** Finds a field whose value no reader can get from the members, not even one that has the object's class. */
+    private @Nullable Difference unwrittenField(Object object, Map<?, ?> members) {
+        ClassState state = state(object.getClass());
+        List<Slot> unwritten = state.slots.stream()
+                .filter(slot -> slot.role() == Role.PRIVATE || slot.role() == Role.OVERLOOKED)
+                .toList();
+        Object copy = unwritten.isEmpty() ? null : asInstance(object.getClass(), members);
+        for (Slot slot : unwritten) {
+            // Without a copy, it is unknown whether a getter with another name writes the field.
+            boolean kept = copy == null
+                    ? !state.otherGetters.isEmpty() || slot.holdsProcessLocal(object) || isUnset(slot, object)
+                    : new StateComparison(this::state, false).isRestored(slot, object, copy)
+                            || isReturnedByAGetter(slot, object, state);
+            if (!kept) {
+                return Difference.ofUnknownField(slot.field().getName());
+            }
+        }
         return null;
+    }
+
+    /** Returns null for a class that Jackson can only write, which is enough for a codec without a type. */
+    private @Nullable Object asInstance(Class<?> type, Map<?, ?> members) {
+        try {
+            return type.cast(mapper.convertValue(members, type));
+        } catch (IllegalArgumentException | ClassCastException | CodecException e) {
+            return null;
+        }
+    }
+
+    private static boolean isReturnedByAGetter(Slot slot, Object owner, ClassState state) {
+        return state.otherGetters.values().stream()
+                .anyMatch(getter -> Objects.deepEquals(getter.getValue(owner), slot.get(owner)));
+    }
+
+    private static boolean isUnset(Slot slot, Object owner) {
+        Object value = slot.get(owner);
+        return value == null
+                || value.equals(Array.get(Array.newInstance(slot.field().getType(), 1), 0));
     }
 
     private @Nullable Difference pairwise(Collection<?> objects, Collection<?> json, @Nullable Collection<?> names) {

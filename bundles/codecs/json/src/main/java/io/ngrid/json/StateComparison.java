@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import io.ngrid.json.ClassState.Role;
 import io.ngrid.json.ClassState.Slot;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,9 +42,6 @@ final class StateComparison {
     /** Cycles are rare, so the visited objects are recorded only after this depth has been reached. */
     private static final int UNTRACKED_DEPTH = 16;
 
-    /** The fields whose values the copy lacks, but whose loss the manual permits. */
-    final List<Field> tolerated = new ArrayList<>();
-
     /** The classes in a key whose {@code equals} may ignore a stored field, so that equal keys could have different bytes. */
     final List<Class<?>> withCustomEquals = new ArrayList<>();
 
@@ -54,7 +50,7 @@ final class StateComparison {
     /** Whether the object is a map key. Two keys must have the same bytes if and only if they are equal, which needs stricter checks. */
     private final boolean keys;
 
-    /** Whether the compared values belong to a field that is not stored. No loss is tolerated within such values. */
+    /** Whether the compared values belong to a field that is not stored. Within such values, every field is compared. */
     private final boolean unstored;
 
     private @Nullable Map<Object, Object> visited;
@@ -352,6 +348,16 @@ final class StateComparison {
         }
     }
 
+    /** Whether the copy has the state of a field that Jackson does not find, for example from its constructor. */
+    boolean isRestored(Slot slot, Object a, Object b) {
+        return exactly(slot.get(a), slot.get(b)) || isRecreated(slot, a, b);
+    }
+
+    /** A lock or a similar object holds nothing to store, so the copy only needs one of its own. */
+    private static boolean isRecreated(Slot slot, Object a, Object b) {
+        return slot.holdsProcessLocal(a) && slot.holdsProcessLocal(b);
+    }
+
     private @Nullable Difference lostFields(
             Object a, Object b, ClassState state, List<Slot> lost, Predicate<String> ignored) {
         boolean unequal = state.hasEquals && !a.equals(b);
@@ -360,25 +366,15 @@ final class StateComparison {
             if (unequal && equalsDetects(slot, a, b, state)) {
                 return Difference.ofLostField(name, "and equals detects that");
             }
-            if (slot.role() == Role.EXCLUDED) {
-                continue;
-            }
-            if (!state.hasEquals && (slot.role() == Role.OVERLOOKED || keys)) {
-                return Difference.ofLostField(name, "because Jackson does not find it under its name");
-            }
-            if (!tolerated.contains(slot.field())) {
-                tolerated.add(slot.field());
+            if (slot.role() != Role.EXCLUDED && !isRecreated(slot, a, b)) {
+                // A getter with a different name may expose the field, and then shows which part of it is lost.
+                Difference visible = slot.role() == Role.PRIVATE ? getters(a, b, state, ignored) : null;
+                return visible == null
+                        ? Difference.ofUnknownField(name)
+                        : Difference.ofLostField(name, "so that " + visible.path() + " changes");
             }
         }
-        // A getter with a different name may expose a lost field, so the results of the getters must match too.
-        Slot first = lost.stream()
-                .filter(slot -> slot.role() != Role.EXCLUDED)
-                .findFirst()
-                .orElse(null);
-        Difference visible = first == null ? null : getters(a, b, state, ignored);
-        return first == null || visible == null
-                ? null
-                : Difference.ofLostField(first.field().getName(), "so that " + visible.path() + " changes");
+        return null;
     }
 
     /**

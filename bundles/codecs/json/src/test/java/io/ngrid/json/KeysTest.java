@@ -131,7 +131,7 @@ class KeysTest {
         public LocalDate day = LocalDate.of(2026, 1, 31);
         public List<Double> rates = List.of(1e7, 0.0, 5e-4);
         public boolean open;
-        private int hash = 1;
+        private transient int hash = 1;
 
         @Override
         public boolean equals(Object other) {

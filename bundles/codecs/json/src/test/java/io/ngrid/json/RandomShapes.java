@@ -24,8 +24,8 @@ final class RandomShapes {
         GETTER_ONLY,
         TRANSIENT,
         IGNORED,
-        PRIVATE,
         // The remaining ones may be rejected.
+        PRIVATE,
         PACKAGE_PRIVATE,
         PREFIXED,
         IS_PREFIXED,
@@ -157,13 +157,7 @@ final class RandomShapes {
             members.append(declaration(access).formatted(type.name(), field, "Part" + i));
             assignments.append("o.%s = %s; ".formatted(field, type.value().get()));
             fields.add(field);
-            boolean mustBeKept = switch (access) {
-                case TRANSIENT, IGNORED -> false;
-                case PRIVATE -> equality == 3;
-                case PACKAGE_PRIVATE -> equality != 1;
-                default -> true;
-            };
-            if (mustBeKept) {
+            if (access != Access.TRANSIENT && access != Access.IGNORED) {
                 state.add(field);
                 regular &= type.regular() && access.compareTo(Access.PRIVATE) < 0;
             }

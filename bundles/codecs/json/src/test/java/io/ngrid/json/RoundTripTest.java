@@ -22,7 +22,6 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
-import io.ngrid.testlog.LogCapture;
 import java.beans.ConstructorProperties;
 import java.beans.PropertyChangeSupport;
 import java.math.BigDecimal;
@@ -60,6 +59,7 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -89,13 +89,6 @@ class RoundTripTest {
         assertThatThrownBy(() -> copy(object))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContainingAll(parts);
-    }
-
-    private static List<String> warnings(Runnable action) {
-        return LogCapture.during(action)
-                .lines()
-                .filter(line -> line.contains("codec json"))
-                .toList();
     }
 
     static final class Flag {
@@ -376,11 +369,8 @@ class RoundTripTest {
         object.cache = object.listed = object.ignored = object.shapes.get(0).x = 7;
         object.password = object.converted = "a";
         object.isHidden = true;
-        assertThat(warnings(() -> {
-                    assertThat(copy(object).converted).isEqualTo("A");
-                    assertThat(copy(new Secret(1, "a"))).isEqualTo(new Secret(1, null));
-                }))
-                .isEmpty();
+        assertThat(copy(object).converted).isEqualTo("A");
+        assertThat(copy(new Secret(1, "a"))).isEqualTo(new Secret(1, null));
     }
 
     static class Counted {
@@ -413,19 +403,64 @@ class RoundTripTest {
         int count;
     }
 
+    static class Payment {
+        public String account = "ann";
+        private long cents;
+        private int attempts = 3;
+
+        long cents() {
+            return cents;
+        }
+    }
+
+    static final class WriteOnly {
+        public final String account;
+        private final long cents;
+
+        WriteOnly(String account, long cents) {
+            this.account = account;
+            this.cents = cents;
+        }
+    }
+
     @Test
-    void aLostPrivateFieldIsRejectedIfEqualsDetectsItAndOtherwiseReportedOnce() {
+    void rejectsALostPrivateFieldOfAClassWithoutEquals() {
+        Payment payment = new Payment();
+        assertThat(copy(payment).account).isEqualTo("ann");
+        payment.cents = 3600;
+        assertRejected(payment, "at /cents", "@JsonProperty(\"cents\")", "transient");
+        payment.cents = 0;
+        payment.attempts = 0;
+        assertRejected(payment, "at /attempts");
+    }
+
+    @Test
+    void aCodecWithoutATypeRejectsALostFieldToo() {
+        Codec<Object> untyped = JsonCodecs.of(Object.class);
+        Payment payment = new Payment();
+        Open open = new Open();
+        open.put("a", "b");
+        for (Object complete : List.of(payment, new WriteOnly("ann", 0), new Guarded(), open)) {
+            assertThat(untyped.decode(untyped.encode(complete))).isInstanceOf(Map.class);
+        }
+
+        payment.cents = 3600;
+
+        for (Object lossy : List.of(payment, Map.of("first", List.of(payment)), new WriteOnly("ann", 3600))) {
+            assertThatThrownBy(() -> untyped.encode(lossy))
+                    .isInstanceOf(CodecException.class)
+                    .hasMessageContainingAll("/cents", "@JsonProperty");
+        }
+    }
+
+    @Test
+    void rejectsALostFieldWhetherOrNotEqualsDetectsIt() {
         Counted counted = new Counted();
+        assertThat(copy(counted).amount).isEqualTo(5);
         counted.hash = 1;
-        assertThat(warnings(() -> {
-                    copy(counted);
-                    copy(counted);
-                }))
-                .singleElement()
-                .asString()
-                .contains("Counted", "field=lock", "transient");
+        assertRejected(counted, "at /hash", "transient");
         Compared compared = new Compared();
-        assertThat(warnings(() -> copy(compared))).isEmpty();
+        assertThat(copy(compared)).isEqualTo(compared);
         compared.revision = 1;
         assertRejected(compared, "at /revision", "equals detects");
         PackagePrivate visible = new PackagePrivate();
@@ -451,16 +486,17 @@ class RoundTripTest {
         final Lock lock = new ReentrantLock();
         final ReentrantReadWriteLock readWriteLock = new ReentrantReadWriteLock();
         final StampedLock stampedLock = new StampedLock();
+        private final Object monitor = new Object();
+        private Executor executor;
     }
 
     @Test
-    void acceptsLocksAndListenerListsThatAreNotPrivate() {
+    void acceptsLocksAndListenerListsIfTheCopyHasItsOwn() {
         Guarded guarded = new Guarded();
         guarded.id = 7;
-        assertThat(warnings(() -> assertThat(copy(guarded).id).isEqualTo(7)))
-                .singleElement()
-                .asString()
-                .contains("Guarded", "transient");
+        assertThat(copy(guarded).id).isEqualTo(7);
+        guarded.executor = Runnable::run;
+        assertRejected(guarded, "at /executor", "transient");
     }
 
     static class Parent {
@@ -573,13 +609,10 @@ class RoundTripTest {
                 JsonNodeFactory.instance.objectNode().put("a", 5L),
                 new IllegalStateException("failed"));
 
-        assertThat(warnings(() -> {
-                    assertThat(copy(parent).children).hasSize(1);
-                    assertThat(copy(new Ring()).left).isNotNull();
-                    assertThat(copy(open).all()).containsEntry("a", 5);
-                    assertThat(copy(library).shapes()).hasSize(20);
-                }))
-                .isEmpty();
+        assertThat(copy(parent).children).hasSize(1);
+        assertThat(copy(new Ring()).left).isNotNull();
+        assertThat(copy(open).all()).containsEntry("a", 5);
+        assertThat(copy(library).shapes()).hasSize(20);
         open.put("b", UUID.randomUUID());
         assertRejected(open, "at /extra", "/all/b changes");
     }
