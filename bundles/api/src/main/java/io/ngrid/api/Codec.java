@@ -28,7 +28,7 @@ public interface Codec<T> {
 
     /**
      * Returns the names of the classes that this codec identifies by position. NGrid records the list with a queue or
-     * map, and rejects a codec that has a recorded class at a different position. A codec that wraps
+     * map, and rejects a codec that has another class at a recorded position. A codec that wraps
      * {@link Codecs#kryo} should delegate this method. The list of a codec named {@code json} is not recorded: NGrid
      * only checks that the settings, if they list classes, include its first one.
      *

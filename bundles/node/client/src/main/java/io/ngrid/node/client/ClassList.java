@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param setting {@code classes}, {@code key.classes} or {@code value.classes}
  * @param declared the names in the caller's settings, which the state machine compares strictly
- * @param registered the names in the caller's codec, which may differ after a rename
+ * @param registered the names in the caller's codec; for a declared rename, the former name
  * @param elementType the class that a json codec decodes to; its bytes have no positions, so it registers nothing
  */
 record ClassList(
@@ -50,7 +50,7 @@ record ClassList(
     /**
      * The list to propose: the recorded names, followed by those that this handle appends.
      *
-     * @throws ConfigurationException if the codec has a known class at another position, or another element type
+     * @throws ConfigurationException if the codec has another class at a recorded position, or another element type
      */
     List<String> resolve(RecordedSettings object, List<String> recorded, Consumer<String> warnings) {
         for (String name : declared) {
@@ -85,11 +85,10 @@ record ClassList(
             if (normalized.contains(name)) {
                 throw moved(object, known, i, normalized.indexOf(name));
             }
-            if (i >= known.size()) {
-                resolved.add(registered.get(i));
-            } else if (i >= declared.size()) {
-                warnings.accept(renamed(object, known, i));
+            if (i < known.size()) {
+                throw otherClass(object, known, i);
             }
+            resolved.add(registered.get(i));
         }
         return startsWith(known, requested)
                 ? resolved
@@ -144,11 +143,12 @@ record ClassList(
                 + String.join(", ", known)));
     }
 
-    private String renamed(RecordedSettings object, List<String> known, int position) {
-        return object.kind() + "=" + object.name() + ": the codec has " + registered.get(position) + " at position "
-                + (position + 1) + ", where " + setting + " has " + known.get(position)
-                + ". This is treated as a rename: each class is read as the other. If they are different classes,"
-                + " list both, the new one at the end. Otherwise confirm the rename with Codecs.withClassNames";
+    private ConfigurationException otherClass(RecordedSettings object, List<String> known, int position) {
+        return new ConfigurationException(Printable.message(object.kind() + " " + object.name() + ": the codec has "
+                + registered.get(position) + " at position " + (position + 1) + ", but " + setting + " has "
+                + known.get(position) + " there, so objects would be read as another class. If the class was renamed,"
+                + " pass the former name to Codecs.withClassNames. Otherwise add it at the end of this list: "
+                + String.join(", ", known)));
     }
 
     private String missing(RecordedSettings object) {

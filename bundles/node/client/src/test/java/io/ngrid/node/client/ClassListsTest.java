@@ -137,11 +137,13 @@ class ClassListsTest {
         grid.silence(true);
         CompletableFuture<Boolean> first = queue(RIGHT).offerAsync(DEBIT);
         CompletableFuture<Boolean> swapped = queue(SWAPPED).offerAsync(DEBIT);
-        CompletableFuture<Boolean> renamed = queue(kryo(Charge.class)).offerAsync(new Charge(500));
+        CompletableFuture<Boolean> other = queue(kryo(Charge.class)).offerAsync(new Charge(500));
+        CompletableFuture<Boolean> prefix = queue(kryo(Debit.class)).offerAsync(DEBIT);
         grid.silence(false);
 
         assertThat(first.join()).isTrue();
-        assertThat(renamed.join()).isTrue();
+        assertThat(prefix.join()).isTrue();
+        assertThatThrownBy(other::join).hasCauseInstanceOf(ConfigurationException.class);
         assertThatThrownBy(swapped::join).hasCauseInstanceOf(ConfigurationException.class);
         assertThat(queue(RIGHT).toArray()).containsExactly(DEBIT, DEBIT);
     }
@@ -182,14 +184,34 @@ class ClassListsTest {
         queue(kryo(Debit.class)).offer(DEBIT);
         assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
         assertThat(queue(kryo(Debit.class)).peek()).isEqualTo(DEBIT);
-        Codec<Object> renamed = kryo(Charge.class, Credit.class, Refund.class);
-        assertThat(queue(QUEUE.withClasses(NAMES), renamed).peek()).isEqualTo(new Charge(500));
-        assertThat(warnings()).isEmpty();
+        Codec<Object> renamed = Codecs.withClassNames(
+                kryo(Charge.class, Credit.class, Refund.class), names(Debit.class, Credit.class, Refund.class));
 
+        assertThat(queue(QUEUE.withClasses(NAMES), renamed).peek()).isEqualTo(new Charge(500));
         assertThat(queue(renamed).peek()).isEqualTo(new Charge(500));
 
-        assertThat(warnings()).singleElement().asString().contains("$Charge", "$Debit", "rename");
+        assertThat(warnings()).isEmpty();
         assertThat(recordedQueue().classes()).isEqualTo(names(Debit.class, Credit.class, Refund.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("levels")
+    void rejectsAnotherClassAtARecordedPosition(int level) {
+        grid.raiseLevel(level);
+        Codec<Object> other = kryo(Charge.class, Credit.class);
+        ClusterQueue<Object> openedEarlier = queue(other);
+        queue(RIGHT).offer(DEBIT);
+        map(RIGHT, RIGHT).put(DEBIT, DEBIT);
+
+        assertThatThrownBy(openedEarlier::poll)
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("queue q", "$Charge at position 1", "$Debit", "Codecs.withClassNames");
+        assertRejected(() -> queue(other).offer(new Charge(1)));
+        assertRejected(queue(QUEUE.withClasses(NAMES), other)::poll);
+        assertRejected(() -> map(RIGHT, other).get(DEBIT));
+        assertRejected(() -> map(RIGHT, other).getLocal(DEBIT));
+        assertRejected(() -> map(other, RIGHT).keySet().iterator().next());
+        assertThat(queue(RIGHT).toArray()).containsExactly(DEBIT);
     }
 
     @Test
@@ -207,18 +229,17 @@ class ClassListsTest {
     }
 
     @Test
-    void warnsOfDifferentAppendsAndRejectsThemOnceBothClassesAreKnown() {
-        queue(RIGHT).offer(DEBIT);
+    void rejectsTheSecondOfTwoDifferentAppends() {
+        queue(kryo(Debit.class)).offer(DEBIT);
+        queue(RIGHT).offer(new Credit(500));
         Codec<Object> other = kryo(Debit.class, Refund.class);
+
         assertThatThrownBy(queue(QUEUE.withClasses(other.registeredClassNames()), other)::peek)
                 .isInstanceOf(ConfigurationException.class);
-        ClusterQueue<Object> undeclared = queue(other);
-        undeclared.peek();
-        assertThat(warnings()).singleElement().asString().contains("$Refund", "$Credit");
+        assertRejected(queue(other)::poll);
 
-        queue(kryo(Debit.class, Credit.class, Refund.class)).peek();
-
-        assertRejected(undeclared::peek);
+        assertThat(queue(kryo(Debit.class, Credit.class, Refund.class)).toArray())
+                .containsExactly(DEBIT, new Credit(500));
     }
 
     @Test
