@@ -193,6 +193,9 @@ public final class FeatureLevel {
     /** The cluster records what files and programs declare, and applies a declaration only if it is an edit. */
     public static final int DECLARATIONS = 15;
 
+    /** A conditional put keeps the deadline of the entry that it replaces, unless the map has a time to live. */
+    public static final int KEPT_EXPIRY = 15;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 15;
 

@@ -13,6 +13,7 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.spi.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,14 @@ final class MapExecution implements MapAction.Handler {
     @Override
     public Result execute(MapAction.Put action) {
         MapState map = execution.map(action.map());
-        return map == null ? Execution.unknownMap(action.map()) : put(map, action, 0, false);
+        return map == null ? Execution.unknownMap(action.map()) : put(map, action, 0, keepsDeadline(map, action));
+    }
+
+    /** A conditional put updates an entry, whereas a plain one replaces it. The TTL of a map counts from any write [Q28]. */
+    private boolean keepsDeadline(MapState map, MapAction.Put put) {
+        return execution.level() >= FeatureLevel.KEPT_EXPIRY
+                && put.condition() != MapAction.Condition.ALWAYS
+                && map.settings().ttl() == null;
     }
 
     @Override
