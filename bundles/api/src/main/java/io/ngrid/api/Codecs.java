@@ -52,10 +52,10 @@ public final class Codecs {
      * Returns a codec that stores objects of the registered classes with Kryo.
      *
      * <p><b>Registration.</b> A class is identified by its position in the list, so <b>new classes may only be
-     * appended</b>, and the list must be the same wherever the codec is used. Classes may be renamed or moved. The
-     * cluster records the list with each queue or map, and rejects a codec that has a recorded class at a different
-     * position. An unknown class in place of a recorded one is treated as a rename, and logs a warning unless it is
-     * declared with {@link #withClassNames}. Stored data never causes a class to be loaded by name.
+     * appended</b>, and the list must be the same wherever the codec is used. The
+     * cluster records the list with each queue or map, and rejects a codec that has another class at a recorded
+     * position. A class that was renamed or moved must therefore be declared with {@link #withClassNames}. Stored data
+     * never causes a class to be loaded by name.
      *
      * <p><b>Supported types.</b> Any object that the codec accepts is decoded to an equal object. Any other object
      * fails to encode with a {@link CodecException} that names the class, the field and a remedy. These types need no
@@ -75,7 +75,8 @@ public final class Codecs {
      * class are not stored. Cyclic references and nesting deeper than 500 objects are rejected. An object that is
      * referenced twice is decoded as two objects.
      *
-     * <p><b>Class evolution.</b> Fields of any type may be added and removed, but the type of a field must not change.
+     * <p><b>Class evolution.</b> Fields of any type may be added and removed. A renamed field counts as removed and added.
+     * A primitive field may be widened; decoding fails if a field cannot hold its stored value.
      * A field that is missing from the stored data keeps the value assigned by the no-argument constructor, which may
      * be private. A missing record component is {@code null} or 0. A stored field that the class no longer declares is
      * skipped. The classes of map keys have stricter rules, which follow below.
@@ -92,10 +93,10 @@ public final class Codecs {
      * declared as {@code List}, {@code Set} or {@code Map}. Fields may be added to a key class: a key whose new fields
      * are {@code null}, 0 or {@code false} matches the existing entry.
      *
-     * <p>An equal key <b>misses its entry</b> if a field of its class has been removed, renamed or moved to or from a
-     * superclass, or if a superclass with fields has been renamed. It also does if it differs in a stored field that
-     * {@code equals} ignores, so declare a cached hash code {@code transient}. A node examines the stored keys while
-     * the map is in use, and reports these cases with the log event {@code keys_mismatch} and a finding.
+     * <p>An equal key would miss its entry if a field of its class has been removed, renamed or moved to or from a
+     * superclass, or if a superclass with fields has been renamed. It also would if it differs in a stored field that
+     * {@code equals} ignores, so declare a cached hash code {@code transient}. In these cases, a map refuses calls with a
+     * key with a {@link CodecException}. Its entries can still be read, changed and removed by iterating.
      *
      * @param loader the application's class loader; the codec uses no other, including the thread context class loader
      * @param classes the classes to register, in order

@@ -17,7 +17,8 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p><b>Keys and values.</b> {@code null} keys and values are rejected with {@link NullPointerException}, except that
  * {@code remove(key, null)} returns {@code false}, as it does in {@code ConcurrentHashMap}. Keys are compared by their
- * encoded bytes. A key that the codec cannot encode causes an exception, even in a lookup.
+ * encoded bytes. A key that the codec cannot encode causes an exception, even in a lookup. So does a key that could
+ * miss its entry, because an equal key can have other bytes; see {@link Codecs#kryo}.
  *
  * <p>In {@code remove(key, value)}, {@code replace(key, old, new)}, {@code containsValue} and the views, two values
  * match if they are {@code equals} or have identical encodings. The second rule exists because the map always returns
@@ -27,6 +28,10 @@ import org.osgi.annotation.versioning.ProviderType;
  * version of the entry. The {@code compute} methods, {@code merge} and {@code replaceAll} may therefore invoke the
  * function more than once for a key. {@code putAll} encodes all entries first and then writes them in batches of one
  * MiB; each batch is atomic.
+ *
+ * <p><b>Expiry.</b> In a map with a time to live, a write that specifies no expiry starts that time again. In any other
+ * map, a plain put makes the entry permanent. The {@code replace} and {@code compute} methods and {@code merge} keep the
+ * expiry of an existing entry there, once the cluster has feature level 15.
  *
  * <p><b>Views.</b> {@code keySet}, {@code values} and {@code entrySet} are live, weakly consistent views that fetch
  * entries in pages. Their streams do not report a size. Removal through a value or an entry, including through an
@@ -185,8 +190,8 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Stores a value that expires after the given time to live. Any later put of the key replaces both the value and
-     * its expiry.
+     * Stores a value that expires after the given time to live. A later plain put of the key replaces both the value
+     * and its expiry.
      *
      * <p>The time to live is measured in cluster time. An entry is removed a few tens of milliseconds after it is due,
      * and never in the first five seconds after a failed leader is replaced.

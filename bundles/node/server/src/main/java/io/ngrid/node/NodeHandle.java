@@ -30,6 +30,7 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.lock.LockScope;
 import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.map.KeyCheck;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.client.queue.ReplicaElements;
@@ -57,7 +58,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -461,7 +461,7 @@ class NodeHandle implements NGridNode, GatewayHost {
         }
 
         @Override
-        public Consumer<Codec<?>> keyCheck(Codec<?> keys) {
+        public KeyCheck keyCheck(Codec<?> keys) {
             return parts.keyChecks.of(map, keys);
         }
 

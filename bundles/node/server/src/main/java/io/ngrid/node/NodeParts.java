@@ -106,7 +106,7 @@ final class NodeParts implements ScheduledBackups.Host {
                 new ScheduleStore(client, timeoutNanos),
                 new MedianClock(config.nodeId(), dependencies.wallClock(), System::nanoTime));
         this.scheduledBackups = ScheduledBackups.of(config, backups, storage, dependencies.wallClock(), this);
-        this.keyChecks = new KeyChecks(config.nodeId().value(), engine::state, System::nanoTime);
+        this.keyChecks = new KeyChecks(engine::state, System::nanoTime);
         this.management = new ManagementAgent(
                 config,
                 engine,

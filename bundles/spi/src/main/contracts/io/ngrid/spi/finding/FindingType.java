@@ -181,8 +181,9 @@ public enum FindingType {
             Section.NODE_WARNING,
             "A [map listener](../java/map-listeners.md#map-listeners) has failed three times on one change, and receives no later"
                     + " ones. The finding ends when the listener succeeds or is closed.",
-            "That node's log has the exception, under listener_failed. Remove its cause, or correct or close the listener. The"
-                    + " change is retried at least once a minute."),
+            "That node's log has the exception, under listener_failed. Remove its cause, or correct or close the listener. If"
+                    + " the entry cannot be decoded, deploy a class that reads it, or write or remove its key. The change is retried at"
+                    + " least once a minute."),
     HANDLER_HUNG(
             Section.QUEUE_WARNING,
             "A handler or AMQP client has held one element for 5 minutes.",
@@ -311,11 +312,11 @@ public enum FindingType {
             "NGrid sends no advisory or management messages. Use its metrics, MBeans or HTTP API instead."),
     KEYS_MISMATCH(
             Section.NODE_WARNING,
-            "The keys of a map can [miss their entries](../java/kryo.md#keys-that-miss-their-entries), because their class has"
-                    + " changed, or its `equals` ignores a stored field.",
+            "A map refuses an application's calls with a key, because the class of its keys has changed, so that they would"
+                    + " [miss their entries](../java/kryo.md#keys-that-miss-their-entries).",
             "Keys are compared by their bytes. Undo the change to the class. To keep the change, read the entries with the former"
-                    + " class, and put them into a new map with a key class whose equals compares all stored fields exactly. Compare the sizes"
-                    + " of both maps before you delete the old one."),
+                    + " class, and put them into a new map with keys of the new class. Compare the sizes of both maps before you"
+                    + " delete the old one."),
     LOGINS_FAILING(
             Section.CLIENT_WARNING,
             "Five AMQP logins have failed on a node within five minutes.",

@@ -7,6 +7,8 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.map.KeyCheck;
+import io.ngrid.node.client.map.KeyChecks;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.client.session.ClientProxy;
@@ -62,6 +64,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out, AutoCloseable {
     private static final Member NODE = new Member(new NodeId("n1"), new StorageId(new UUID(3, 3)));
+
+    /** The map whose stored keys {@link #keyChecks} examines. */
+    private static final String CHECKED_MAP = "m";
+
     private static final NodeId LEADER = new NodeId("n1");
 
     private final AtomicLong skippedNanos = new AtomicLong();
@@ -95,7 +101,8 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     public final MapWatch watch = new MapWatch(NODE.node());
     public final long timeoutNanos = Timeouts.HANG.toNanos();
     private final CallbackExecutor callbacks = new CallbackExecutor("test-user-callback");
-    private final ListenerThreads listenerThreads = new ListenerThreads("test-listener");
+    public final ListenerThreads listenerThreads = new ListenerThreads("test-listener");
+    public final KeyChecks keyChecks = new KeyChecks(this::state, this::now);
 
     public OneNodeGrid() {
         client = new EventLoopClient(NODE.node(), this, this::now, this::now, callbacks);
@@ -472,6 +479,11 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
             @Override
             public ListenerThreads listenerThreads() {
                 return listenerThreads;
+            }
+
+            @Override
+            public KeyCheck keyCheck(Codec<?> codec) {
+                return keyChecks.of(CHECKED_MAP, codec);
             }
         };
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.HeldEntry;
@@ -208,10 +209,9 @@ class MapConditionsTest {
         Codec<Narrow> narrow = Codecs.withClassNames(
                 Codecs.kryo(getClass().getClassLoader(), Narrow.class), wide.registeredClassNames());
         cluster.node(2).map("ids", wide, Codecs.longs()).addAndGet(new Wide("c-7", "eu"), 5);
-        cluster.node(2).catchUp();
         DistributedMap<Narrow, Long> changed = cluster.node(2).map("ids", narrow, Codecs.longs());
 
-        assertThat(changed.get(new Narrow("c-7"))).isNull();
+        assertThatThrownBy(() -> changed.get(new Narrow("c-7"))).isInstanceOf(CodecException.class);
 
         assertThat(await().until(() -> findings("keys-mismatch"), found -> !found.isEmpty()))
                 .singleElement()

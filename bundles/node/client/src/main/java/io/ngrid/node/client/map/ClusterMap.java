@@ -43,7 +43,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -74,8 +73,8 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         EntryOwner entryOwner();
 
         /** See {@link KeyChecks#of}. */
-        default Consumer<Codec<?>> keyCheck(Codec<?> codec) {
-            return keys -> {};
+        default KeyCheck keyCheck(Codec<?> codec) {
+            return KeyCheck.NONE;
         }
 
         /** How long to wait for the leader in a call that also works without one; 0 if there is none to wait for. */
@@ -122,7 +121,13 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         this.client = client;
         this.local = local;
         this.calls = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
-        this.payloads = new MapEntryCodec<>(name, keys, values, calls::keyLevel, calls::level, local.keyCheck(keys));
+        this.payloads = new MapEntryCodec<>(
+                name, keys, values, calls::keyLevel, calls::level, local.keyCheck(keys), this::catchUp);
+    }
+
+    /** A replica that still lags afterwards is examined by a later pass. */
+    private void catchUp() {
+        var unused = local.stateIncluding(calls.commitIndex());
     }
 
     @Override

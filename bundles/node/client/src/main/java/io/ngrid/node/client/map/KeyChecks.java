@@ -1,6 +1,7 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.state.GridState;
@@ -10,28 +11,24 @@ import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Finds the maps in which a key can miss its entry, because an equal key is stored with other bytes. It only reports them, so that
- * existing programs keep working.
+ * Refuses a key that could miss its entry, because an equal key can be stored with other bytes. Calls that encode no key, such as
+ * iteration, are never refused, so that such a map can be repaired.
  *
- * <p>The keys of this node's replica are examined in passes, a few at a time. That is done by the threads that use the map, because
- * decoding runs application code. Thread-safe.
+ * <p>{@link KeyClasses} examines the keys of calls. The keys of this node's replica are examined in passes, a few at a time, to find a
+ * class that has changed. That is done by the threads that use the map, because decoding runs application code. Thread-safe.
  */
 public final class KeyChecks {
     static final int KEYS_PER_STEP = 256;
@@ -40,7 +37,9 @@ public final class KeyChecks {
     /** Passes are repeated, because another node may write keys with another version of their class. */
     static final long PASS_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyChecks.class);
+    /** The first step precedes every call, and is large enough to cover most maps. */
+    private static final int FIRST_STEP_FACTOR = 40;
+
     private static final int BYTES_PER_STEP = 256 << 10;
     private static final String KRYO = "kryo";
 
@@ -48,9 +47,12 @@ public final class KeyChecks {
     private static final Set<String> CHECKED = Set.of(KRYO, "json");
 
     /** @param created identifies the map, whose name can be used again */
-    private record Problem(long created, String cause) {}
+    private record Problem(long created, ByteKey key, String cause) {
+        boolean isIn(MapState map) {
+            return map.created() == created && map.entries().get(key) != null;
+        }
+    }
 
-    private final String node;
     private final Supplier<@Nullable GridState> replica;
     private final LongSupplier clock;
     private final Map<String, Problem> problems = new ConcurrentSkipListMap<>();
@@ -58,18 +60,14 @@ public final class KeyChecks {
     /** By codec and map, so that a program that opens a handle for each call does not repeat the work. Guarded by this. */
     private final Map<Codec<?>, Map<String, Progress>> progress = new WeakHashMap<>();
 
-    public KeyChecks(String node, Supplier<@Nullable GridState> replica, LongSupplier clock) {
-        this.node = node;
+    public KeyChecks(Supplier<@Nullable GridState> replica, LongSupplier clock) {
         this.replica = replica;
         this.clock = clock;
     }
 
-    /**
-     * Returns the check that a handle runs whenever it encodes a key. The check takes the result of {@link Codec#forKeys}, and neither
-     * waits nor throws an exception.
-     */
-    public Consumer<Codec<?>> of(String map, Codec<?> codec) {
-        return CHECKED.contains(codec.name()) ? progressOf(map, codec)::continueIfDue : keys -> {};
+    /** Returns the check that a handle runs whenever it encodes the key of a call. */
+    public KeyCheck of(String map, Codec<?> codec) {
+        return CHECKED.contains(codec.name()) ? progressOf(map, codec) : KeyCheck.NONE;
     }
 
     private synchronized Progress progressOf(String map, Codec<?> codec) {
@@ -88,7 +86,7 @@ public final class KeyChecks {
                         FindingType.KEYS_MISMATCH,
                         "map",
                         each.getKey(),
-                        "Keys of map " + each.getKey() + " can miss their entries, because "
+                        "Calls with a key of map " + each.getKey() + " are refused, because "
                                 + each.getValue().cause() + "."));
     }
 
@@ -101,92 +99,119 @@ public final class KeyChecks {
         return map != null && map.size() > 0;
     }
 
-    /**
-     * Returns why a key that equals a stored one can have other bytes, or null. The text omits the key, which can be personal data.
-     *
-     * @param varied the classes whose {@code equals} has been examined
-     */
-    private static <K> @Nullable String cause(Codec<K> keys, byte[] stored, int level, Set<Class<?>> varied) {
+    /** Returns why a key that equals a stored one has other bytes, or null. The text omits the key, which can be personal data. */
+    private static <K> @Nullable String cause(Codec<K> keys, byte[] stored, int level) {
         try {
             K key = keys.decode(stored.clone());
-            String type = Printable.value(key.getClass().getName());
-            if (!Arrays.equals(stored, keys.encode(key, level))) {
-                return "class " + type + " no longer encodes a stored key to the same bytes, as happens when a field"
-                        + " is removed, renamed or moved, or when a superclass is renamed";
-            }
-            // The json codec refuses such a class itself.
-            String ignored = keys.name().equals(KRYO) && varied.add(key.getClass())
-                    ? new KeyVariants<>(keys, stored, level).findIgnored()
-                    : null;
-            return ignored == null
+            return Arrays.equals(stored, keys.encode(key, level))
                     ? null
-                    : "equals of class " + type + " ignores " + Printable.value(ignored) + ", which is stored";
+                    : "class " + Printable.value(key.getClass().getName())
+                            + " no longer encodes a stored key to the same bytes, as happens when a field is removed,"
+                            + " renamed or moved, or when a superclass is renamed";
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return null; // another application may have written a class that this codec lacks
         }
     }
 
-    /** The pass of one codec through one map. It must not reference the codec, whose bundle may be stopped. */
-    private final class Progress {
+    /** The checks of one codec in one map. It must not reference the codec, whose bundle may be stopped. */
+    private final class Progress implements KeyCheck {
         private final String map;
-        private final AtomicBoolean busy = new AtomicBoolean();
-        private volatile long due = clock.getAsLong();
+        private final KeyClasses classes = new KeyClasses();
+        private final ReentrantLock lock = new ReentrantLock();
+        private volatile boolean used;
 
-        // Guarded by busy.
+        // Written under the lock.
+        private volatile long due;
+        private volatile @Nullable Problem problem;
+
+        /** Whether a first step has found no problem. Until then, no call overtakes a step. */
+        private volatile boolean cleared;
+
         private @Nullable ByteKey last;
-        private @Nullable Problem logged;
 
         Progress(String map) {
             this.map = map;
         }
 
-        void continueIfDue(Codec<?> keys) {
-            if (clock.getAsLong() - due >= 0 && busy.compareAndSet(false, true)) {
-                try {
-                    MapState state = mapState(map);
-                    if (state != null && state.size() > 0) {
-                        long pause = step(keys, state) ? PASS_PAUSE_NANOS : STEP_PAUSE_NANOS;
-                        due = clock.getAsLong() + pause;
-                    }
-                } finally {
-                    busy.set(false);
-                }
+        @Override
+        public boolean needsCurrentReplica() {
+            return !used || problem != null;
+        }
+
+        @Override
+        public <K> void require(Codec<K> keys, K key, byte[] encoded, int level) {
+            // The json codec refuses such a class itself.
+            String ignored = keys.name().equals(KRYO) ? classes.cause(keys, key, encoded, level) : null;
+            if (ignored != null) {
+                throw refusal(
+                        ignored,
+                        "Compare the whole value in equals, normalize it in the constructor, or declare the field"
+                                + " transient. Iterate over the map to copy existing entries into a new one");
+            }
+            continueIfDue(keys);
+            used = true;
+            Problem found = problem;
+            if (found != null) {
+                throw refusal(
+                        found.cause(),
+                        "Use the class that wrote the keys. To keep the change, iterate over the map with that class,"
+                                + " and copy the entries into a new map");
             }
         }
 
-        /** Returns whether the pass has ended. */
-        private boolean step(Codec<?> keys, MapState state) {
-            Iterator<Map.Entry<ByteKey, StoredValue>> entries = state.entries().after(last);
-            Set<Class<?>> varied = new HashSet<>();
-            long bytes = 0;
-            for (int count = 0; entries.hasNext(); count++) {
-                if (count == KEYS_PER_STEP || bytes >= BYTES_PER_STEP) {
-                    return false;
+        private CodecException refusal(String cause, String remedy) {
+            return new CodecException(
+                    "map " + map + " refuses a key that could miss its entry, because " + cause + ". " + remedy);
+        }
+
+        private void continueIfDue(Codec<?> keys) {
+            if (!cleared) {
+                lock.lock();
+            } else if (clock.getAsLong() - due < 0 || !lock.tryLock()) {
+                return;
+            }
+            try {
+                MapState state = mapState(map);
+                Problem known = problem;
+                if (known != null && state != null && known.isIn(state)) {
+                    problems.put(map, known); // the pass of another codec may have ended the finding
+                } else if (state == null || state.size() == 0) {
+                    problem = null;
+                    problems.remove(map);
+                } else if (!cleared || clock.getAsLong() - due >= 0) {
+                    step(keys, state, cleared ? 1 : FIRST_STEP_FACTOR);
                 }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void step(Codec<?> keys, MapState state, int factor) {
+            Iterator<Map.Entry<ByteKey, StoredValue>> entries = state.entries().after(last);
+            long bytes = 0;
+            for (int count = 0;
+                    entries.hasNext() && count < factor * KEYS_PER_STEP && bytes < (long) factor * BYTES_PER_STEP;
+                    count++) {
                 ByteKey key = entries.next().getKey();
                 last = key;
                 bytes += key.length();
-                String cause = cause(keys, key.bytes(), state.keyLevel(), varied);
+                String cause = cause(keys, key.bytes(), state.keyLevel());
                 if (cause != null) {
+                    Problem found = new Problem(state.created(), key, cause);
                     last = null;
-                    report(new Problem(state.created(), cause));
-                    return true;
+                    problem = found;
+                    cleared = false;
+                    problems.put(map, found);
+                    return;
                 }
             }
-            last = null;
-            problems.remove(map);
-            return true;
-        }
-
-        private void report(Problem problem) {
-            if (!problem.equals(problems.put(map, problem)) && !problem.equals(logged)) {
-                logged = problem;
-                LOG.warn(
-                        "event=keys_mismatch node={} map={}: keys can miss their entries, because {}",
-                        node,
-                        map,
-                        problem.cause());
+            if (!entries.hasNext()) {
+                last = null;
+                problems.remove(map);
             }
+            due = clock.getAsLong() + (entries.hasNext() ? STEP_PAUSE_NANOS : PASS_PAUSE_NANOS);
+            problem = null;
+            cleared = true;
         }
     }
 }

@@ -25,6 +25,14 @@ final class KeyVariants<K> {
     /** Bounds the work for a key with many parts. */
     private static final int MAX_ATTEMPTS = 256;
 
+    /** Its values are of JDK classes, so they do not retain this bundle. */
+    private static final ClassValue<List<Field>> STORED_FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return findStoredFields(type);
+        }
+    };
+
     /** The position of a value in the key. */
     private interface Slot {
         /** Whether the key with this replacement is equal to the stored one, but has other bytes. */
@@ -143,7 +151,11 @@ final class KeyVariants<K> {
     }
 
     /** Omits the fields of the JDK's classes, even if the JVM's options make them accessible. */
-    private static List<Field> storedFields(Class<?> type) {
+    static List<Field> storedFields(Class<?> type) {
+        return type.getName().startsWith("java.") ? List.of() : STORED_FIELDS.get(type);
+    }
+
+    private static List<Field> findStoredFields(Class<?> type) {
         return Stream.<Class<?>>iterate(
                         type, each -> each != null && !each.getName().startsWith("java."), Class::getSuperclass)
                 .flatMap(each -> Stream.of(each.getDeclaredFields()))

@@ -9,7 +9,6 @@ import io.ngrid.node.command.Result;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,8 @@ final class MapEntryCodec<K, V> {
     private final Codec<V> values;
     private final IntSupplier keyLevel;
     private final IntSupplier level;
-    private final Consumer<Codec<?>> keyCheck;
+    private final KeyCheck keyCheck;
+    private final Runnable catchUp;
     private volatile boolean counts;
 
     /**
@@ -28,7 +28,7 @@ final class MapEntryCodec<K, V> {
      *
      * @param keyLevel supplies the feature level for keys; may block on the cluster
      * @param level supplies the feature level for values
-     * @param keyCheck runs whenever a key is encoded
+     * @param catchUp waits until the replica has the acknowledged writes; may block on the cluster
      */
     MapEntryCodec(
             String map,
@@ -36,7 +36,9 @@ final class MapEntryCodec<K, V> {
             Codec<V> values,
             IntSupplier keyLevel,
             IntSupplier level,
-            Consumer<Codec<?>> keyCheck) {
+            KeyCheck keyCheck,
+            Runnable catchUp) {
+        this.catchUp = catchUp;
         this.keyCheck = keyCheck;
         this.map = map;
         this.keys = keys.forKeys();
@@ -47,12 +49,26 @@ final class MapEntryCodec<K, V> {
 
     byte[] encodeKey(Object key) {
         Objects.requireNonNull(key, "key");
+        if (keyCheck.needsCurrentReplica()) {
+            catchUp.run();
+        }
         return encodeKey(key, keyLevel.getAsInt());
     }
 
     @SuppressWarnings("unchecked") // Map allows ClassCastException for a key of another type
     byte[] encodeKey(Object key, int forLevel) {
-        keyCheck.accept(keys);
+        byte[] encoded = encodeUnchecked(key, forLevel);
+        keyCheck.require(keys, (K) key, encoded, forLevel);
+        return encoded;
+    }
+
+    /** The encoding of any object as a key, for comparisons while iterating, which must also work for refused keys. */
+    ByteKey contentOfKey(Object key) {
+        return new ByteKey(encodeUnchecked(key, keyLevel.getAsInt()));
+    }
+
+    @SuppressWarnings("unchecked") // Map allows ClassCastException for a key of another type
+    private byte[] encodeUnchecked(Object key, int forLevel) {
         return Payloads.encode(keys, (K) Objects.requireNonNull(key, "key"), forLevel, "a key");
     }
 

@@ -1,7 +1,6 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.api.CodecException;
-import io.ngrid.node.command.ByteKey;
 import java.util.AbstractCollection;
 import java.util.AbstractSet;
 import java.util.Collection;
@@ -128,7 +127,7 @@ final class MapViews {
 
         @Override
         Object contentOf(Object key) {
-            return new ByteKey(map.payloads().encodeKey(key));
+            return map.payloads().contentOfKey(key);
         }
     }
 
@@ -245,8 +244,7 @@ final class MapViews {
         Object contentOf(Object element) {
             Map.Entry<?, ?> entry = (Map.Entry<?, ?>) element;
             return List.of(
-                    new ByteKey(map.payloads().encodeKey(entry.getKey())),
-                    map.payloads().contentOf(entry.getValue()));
+                    map.payloads().contentOfKey(entry.getKey()), map.payloads().contentOf(entry.getValue()));
         }
     }
 

@@ -1,8 +1,10 @@
 package io.ngrid.node.client.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.MapSettings;
@@ -10,13 +12,19 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.spi.finding.NodeCondition;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +137,18 @@ class KeyChecksTest {
 
     record Outer(Object inner) {}
 
+    record Order(Wide customer) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Order that && customer.value().equals(that.customer.value());
+        }
+
+        @Override
+        public int hashCode() {
+            return customer.value().hashCode();
+        }
+    }
+
     enum Color {
         RED("red");
 
@@ -147,9 +167,6 @@ class KeyChecksTest {
     @AutoClose
     private final OneNodeGrid grid = new OneNodeGrid();
 
-    private long now;
-    private final KeyChecks checks = new KeyChecks("node-1", grid.client::state, () -> now);
-
     @BeforeEach
     void raiseLevel() {
         grid.raiseLevel();
@@ -164,14 +181,22 @@ class KeyChecksTest {
 
     @ParameterizedTest
     @MethodSource("changedClasses")
-    void reportsAClassThatEncodesItsStoredKeysDifferently(Object stored, Class<?> current) {
-        store(kryo(stored.getClass()), stored);
+    void refusesAClassThatEncodesItsStoredKeysDifferently(Object stored, Class<?> current) {
+        store(stored);
+        DistributedMap<Object, String> map = map(current);
+        Object key = map.keySet().iterator().next();
 
-        assertThat(use(kryo(current)))
+        assertRefused(map, key, "map m", current.getName(), "no longer encodes");
+
+        assertThat(findings())
                 .singleElement()
                 .asString()
-                .contains("map m", current.getName(), "no longer encodes")
+                .contains("map m", current.getName())
                 .doesNotContain("c-7");
+        assertThat(map.values()).containsExactly("value");
+        assertThat(map(stored.getClass()).get(stored))
+                .as("with the former class")
+                .isEqualTo("value");
     }
 
     static Stream<Arguments> partialEquals() {
@@ -181,78 +206,172 @@ class KeyChecksTest {
                 Arguments.of(new Customer(7, null), "ignores the field name,"),
                 Arguments.of(new Mail("a@b"), "the letter case of the field address,"),
                 Arguments.of(new Price(BigDecimal.TEN), "the scale of the field amount,"),
-                Arguments.of(new Outer(new CachedHash("tea")), "the field inner.hash,"),
-                Arguments.of(new Outer(Set.of(new Customer(7, "Shop"))), "the field inner.name,"),
-                Arguments.of(List.of(new Customer(7, "Shop")), "the field name,"));
+                Arguments.of(new Outer(new CachedHash("tea")), "CachedHash ignores the field hash,"),
+                Arguments.of(new Outer(Set.of(new Customer(7, "Shop"))), "Customer ignores the field name,"),
+                Arguments.of(List.of(new Customer(7, "Shop")), "the field name,"),
+                Arguments.of(new Order(new Wide("c-7", "eu")), "Order ignores the field customer.region,"),
+                Arguments.of(List.of("first", new Customer(7, "Shop")), "the field name,"),
+                Arguments.of(new Outer(Optional.of(new CachedHash("tea"))), "the field hash,"),
+                Arguments.of(new Outer(Map.of("a", new CachedHash("tea"))), "the field hash,"));
     }
 
     @ParameterizedTest
     @MethodSource("partialEquals")
-    void reportsAnEqualsThatIgnoresAStoredPart(Object key, String cause) {
-        Codec<Object> codec = kryo(CachedHash.class, Customer.class, Mail.class, Price.class, Outer.class);
-        store(codec, key);
+    void refusesAnEqualsThatIgnoresAStoredPartBeforeItIsWritten(Object key, String cause) {
+        DistributedMap<Object, String> map =
+                map(CachedHash.class, Customer.class, Mail.class, Price.class, Outer.class, Order.class, Wide.class);
 
-        assertThat(use(codec)).singleElement().asString().contains(cause);
+        assertRefused(map, key, "map m", cause);
+
+        assertThat(map).isEmpty();
+    }
+
+    @Test
+    void anAcceptedKeyDoesNotVouchForOthersOfItsClass() {
+        DistributedMap<Object, String> map = map(Outer.class, Customer.class, Mail.class);
+        for (int i = 0; i < 100; i++) {
+            map.put(new Outer("k" + i), "value");
+        }
+        map.put(new Mail("17"), "value");
+
+        assertRefused(map, new Outer(new Customer(7, "Shop")), "Customer ignores the field name,");
+        assertRefused(map, new Mail("a@b"), "the letter case");
+        assertThat(map.get(new Outer("k1"))).isEqualTo("value");
     }
 
     @Test
     void acceptsKeysThatMatchTheirEntries() {
-        Codec<Object> codec =
-                kryo(Narrow.class, Derived.class, TransientCache.class, Normalized.class, Outer.class, Color.class);
-        Stream.of(
-                        "text",
-                        new Narrow("c-7"),
-                        new Derived(),
-                        new TransientCache("tea"),
-                        new Normalized("A@b"),
-                        new Outer(List.of(Color.RED, new UUID(1, 2), LocalDate.EPOCH, Set.of(1, 2))))
-                .forEach(key -> store(codec, key));
+        DistributedMap<Object, String> map =
+                map(Narrow.class, Derived.class, TransientCache.class, Normalized.class, Outer.class, Color.class);
+        List<Object> keys = List.of(
+                "text",
+                new Narrow("c-7"),
+                new Derived(),
+                new TransientCache("tea"),
+                new Normalized("A@b"),
+                new Outer(List.of(Color.RED, new UUID(1, 2), LocalDate.EPOCH, Set.of(1, 2))));
+        keys.forEach(key -> map.put(key, "value"));
 
-        assertThat(use(codec)).isEmpty();
-        assertThat(use(kryo(Wide.class)))
+        assertThat(keys).allMatch(map::containsKey);
+        assertThat(map(Wide.class).get(new Wide("c-7", null)))
                 .as("an added field, and classes that the codec lacks")
-                .isEmpty();
+                .isEqualTo("value");
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void entriesWithRefusedKeysCanBeReadChangedAndRemoved() {
+        store(new Customer(7, "Shop"));
+        store(new Customer(7, "Shop Ltd"));
+        store(new Customer(8, "Bar"));
+        DistributedMap<Object, String> map = map(Customer.class);
+        assertRefused(map, new Customer(7, "Shop"), "the field name,");
+
+        map.replaceAll((key, value) -> ((Customer) key).name());
+        map.keySet().removeIf(key -> ((Customer) key).name().equals("Shop"));
+        map.keySet().retainAll(Set.of(new Customer(7, "")));
+        map.entrySet().iterator().next().setValue("kept");
+
+        assertThat(map.values()).containsExactly("kept");
+    }
+
+    @Test
+    void theFirstCallExaminesMoreKeysThanALaterStep() {
+        storeNarrowKeys();
+        store(new Wide("c-7", "eu"));
+
+        assertRefused(map(Narrow.class), new Narrow("c-7"), "no longer encodes");
     }
 
     @Test
     void reachesEveryKeyInStepsAndRepeatsItsPasses() {
-        Codec<Object> narrow = kryo(Narrow.class);
-        for (int i = 0; i < KeyChecks.KEYS_PER_STEP; i++) {
-            store(narrow, new Narrow("k" + i));
-        }
-        assertThat(use(narrow)).isEmpty();
-        store(kryo(Wide.class), new Wide("c-7", "eu"));
-        assertThat(use(narrow)).isEmpty();
+        storeNarrowKeys();
+        DistributedMap<Object, String> map = map(Narrow.class);
+        Narrow key = new Narrow("k1");
+        assertThat(map.get(key)).isEqualTo("value");
+        store(new Wide("c-7", "eu"));
 
-        now += KeyChecks.PASS_PAUSE_NANOS;
-        assertThat(use(narrow)).as("the key with more fields is the last").isEmpty();
-        now += KeyChecks.STEP_PAUSE_NANOS;
-        assertThat(use(narrow)).hasSize(1);
+        grid.skip(Duration.ofNanos(KeyChecks.PASS_PAUSE_NANOS));
+        assertThat(map.get(key)).as("the key with more fields is the last").isEqualTo("value");
+        grid.skip(Duration.ofNanos(KeyChecks.STEP_PAUSE_NANOS));
+
+        assertRefused(map, key, "no longer encodes");
     }
 
     @Test
-    void theProblemEndsWithTheFormerClassOrWithoutEntries() {
-        store(kryo(Wide.class), new Wide("c-7", "eu"));
-        assertThat(use(kryo(Narrow.class))).hasSize(1);
-        assertThat(use(kryo(Wide.class))).isEmpty();
+    void theRefusalEndsWithTheLastEntryThatDoesNotMatch() {
+        store(new Wide("c-7", "eu"));
+        store(new Wide("c-8", "eu"));
+        DistributedMap<Object, String> map = map(Narrow.class);
+        assertRefused(map, new Narrow("c-7"), "no longer encodes");
+        map.keySet().removeIf(new Narrow("c-7")::equals);
+        assertRefused(map, new Narrow("c-7"), "no longer encodes");
 
-        assertThat(use(kryo(Narrow.class))).hasSize(1);
+        map.keySet().removeIf(new Narrow("c-8")::equals);
+
+        assertThat(map.putIfAbsent(new Narrow("c-7"), "value")).isNull();
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void theFindingEndsWithTheFormerClassOrWithoutEntries() {
+        store(new Wide("c-7", "eu"));
+        assertRefused(map(Narrow.class), new Narrow("c-7"), "no longer encodes");
+        assertThat(map(Wide.class).get(new Wide("c-7", "eu"))).isEqualTo("value");
+        assertThat(findings()).isEmpty();
+
+        assertRefused(map(Narrow.class), new Narrow("c-7"), "no longer encodes");
+        assertThat(findings()).hasSize(1);
         bytes().clear();
-        assertThat(checks.conditions()).isEmpty();
+        assertThat(findings()).isEmpty();
+    }
+
+    private static void assertRefused(DistributedMap<Object, String> map, Object key, String... message) {
+        for (ThrowingCallable call : List.<ThrowingCallable>of(
+                () -> map.putIfAbsent(key, "second"),
+                () -> map.putAll(Map.of(key, "second")),
+                () -> map.merge(key, "second", String::concat),
+                () -> map.get(key),
+                () -> map.getLocal(key),
+                () -> map.remove(key),
+                () -> map.keySet().remove(key),
+                () -> map.putAsync(key, "second"),
+                () -> map.putting(key, "second"))) {
+            assertThatThrownBy(call).isInstanceOf(CodecException.class).hasMessageContainingAll(message);
+        }
     }
 
     private static Codec<Object> kryo(Class<?>... classes) {
         return Codecs.kryo(KeyChecksTest.class.getClassLoader(), classes);
     }
 
-    private void store(Codec<Object> codec, Object key) {
-        bytes().put(codec.forKeys().encode(key), "value");
+    /** Writes a key without any check, as the first class of its codec. */
+    private void store(Object key) {
+        bytes().put(kryo(key.getClass()).forKeys().encode(key), "value");
+    }
+
+    private void storeNarrowKeys() {
+        Codec<Object> keys = kryo(Narrow.class).forKeys();
+        bytes().putAll(IntStream.range(0, KeyChecks.KEYS_PER_STEP)
+                .boxed()
+                .collect(Collectors.toMap(i -> keys.encode(new Narrow("k" + i)), i -> "value")));
     }
 
     private DistributedMap<byte[], String> bytes() {
+        return open(Codecs.bytes());
+    }
+
+    /** Each codec declares its classes as renames, so that they stand for versions of the same classes. */
+    private DistributedMap<Object, String> map(Class<?>... classes) {
+        return open(Codecs.withClassNames(
+                kryo(classes),
+                IntStream.range(0, classes.length).mapToObj(i -> "Key" + i).toList()));
+    }
+
+    private <K> DistributedMap<K, String> open(Codec<K> keys) {
         return new ClusterMap<>(
-                MapSettings.of("m", "bytes", "string"),
-                Codecs.bytes(),
+                MapSettings.of("m", "kryo", "string"),
+                keys,
                 Codecs.string(),
                 grid.client,
                 grid.local(key -> null),
@@ -260,8 +379,7 @@ class KeyChecksTest {
                 Application.UNTRACKED.audit());
     }
 
-    private List<String> use(Codec<Object> codec) {
-        checks.of("m", codec).accept(codec.forKeys());
-        return checks.conditions().map(NodeCondition::summary).toList();
+    private List<String> findings() {
+        return grid.keyChecks.conditions().map(NodeCondition::summary).toList();
     }
 }
