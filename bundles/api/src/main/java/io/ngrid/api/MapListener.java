@@ -9,6 +9,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  * or falls more than 10,000 changes behind, receives only the latest change of each key. The same applies to the
  * slowest listener when a node buffers more than 32 MiB of changes.
  *
+ * <p>A new value or key that the codec cannot decode counts as a failure of the listener, which receives no later change
+ * until that key is written again or removed. The removal of a key that cannot be decoded is skipped.
+ *
  * <p>Each listener runs on a dedicated thread whose context class loader is the listener's class loader. A listener may
  * block and may call NGrid.
  *

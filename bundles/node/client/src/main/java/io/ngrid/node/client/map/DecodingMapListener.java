@@ -23,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes the changes of a map and delivers each one until the listener returns normally.
+ * Decodes the changes of a map and delivers each one until the listener returns normally. A new value that cannot be decoded counts as
+ * a failure until its key changes again, because skipping it would leave the listener with a stale one.
  *
  * @param <K> type of the keys
  * @param <V> type of the values
@@ -34,6 +35,9 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     private static final ListenerThread.Call SKIP = () -> {};
 
     private static final Duration LEADER_RETRY_DELAY = Duration.ofSeconds(1);
+
+    /** How soon a listener that waits at an undecodable value notices that the key has changed. */
+    private static final long SUPERSEDED_CHECK_NANOS = Duration.ofMillis(250).toNanos();
 
     private record Event<K, V>(
             MapEvent.Kind kind,
@@ -53,6 +57,9 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     /** The current change, ready to deliver. Listener thread only. */
     private ListenerThread.Call decoded = SKIP;
+
+    /** The current change, if its last attempt could not decode it. Listener thread only. */
+    private @Nullable MapChange undecodable;
 
     /** Whether to ask the leader for its commit index. Listener thread only. */
     private boolean needsCommitIndex;
@@ -139,11 +146,22 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
         backoff.reset();
         for (int failures = 1; !attempt.getAsBoolean(); failures++) {
             thread.reportFailures(failures);
-            if (!thread.backOff(Duration.ofNanos(backoff.nextNanos()))) {
-                throw new InterruptedException("the listener is closed");
-            }
+            pause(backoff.nextNanos());
         }
         thread.reportFailures(0);
+    }
+
+    private void pause(long nanos) throws InterruptedException {
+        MapChange blocking = undecodable;
+        undecodable = null;
+        long slice = blocking == null ? nanos : SUPERSEDED_CHECK_NANOS;
+        long remaining = nanos;
+        do {
+            if (!thread.backOff(Duration.ofNanos(Math.min(slice, remaining)))) {
+                throw new InterruptedException("the listener is closed");
+            }
+            remaining -= slice;
+        } while (remaining > 0 && blocking != null && !subscription.isSuperseded(blocking));
     }
 
     /** Makes two calls, because the subscription may be closed while the codec runs. */
@@ -152,7 +170,6 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
         return thread.call(() -> decoded = decode(change), retry) && thread.call(decoded, retry);
     }
 
-    /** A change that cannot be decoded is skipped, because a retry would fail again. */
     private ListenerThread.Call decode(MapChange change) {
         byte[] keyBytes = change.key();
         byte[] valueBytes = change.value();
@@ -168,11 +185,12 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
             if (CodecUnavailableException.causeOf(e) != null) {
                 throw e; // the change is intact, and is retried until the codec returns
             }
-            LOG.error(
-                    "event=listener_skips map={} index={}: the change cannot be decoded on this node",
-                    change.map(),
-                    change.index(),
-                    Printable.trace(e));
+            // The listener has never received a key that cannot be decoded, so it loses nothing with its removal.
+            if (valueBytes != null && !subscription.isSuperseded(change)) {
+                undecodable = change;
+                throw e;
+            }
+            LOG.debug("map={} index={}: skipping an undecodable change", map, change.index(), Printable.trace(e));
             return SKIP;
         }
     }

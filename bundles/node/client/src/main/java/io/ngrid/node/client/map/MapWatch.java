@@ -3,14 +3,17 @@ package io.ngrid.node.client.map;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
+import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.callback.Waiters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -311,6 +314,19 @@ public final class MapWatch {
 
         private boolean isCaughtUpDue(long handled) {
             return owesCaughtUp && handled >= Math.max(caughtUpFrom, index);
+        }
+
+        /** Whether this node has applied a later change of a put's key, which the sink will therefore receive. */
+        boolean isSuperseded(MapChange put) {
+            GridState state = latest();
+            byte[] key = put.key();
+            if (key == null || state.appliedIndex() < put.index()) { // the node may have dropped its state
+                return false;
+            }
+            MapState content = state.map(map);
+            StoredValue stored = content == null ? null : content.entries().get(new ByteKey(key));
+            // One entry of the log can write a key twice.
+            return stored == null || stored.version() != put.index() || !Arrays.equals(stored.value(), put.value());
         }
 
         MapPosition position() {
