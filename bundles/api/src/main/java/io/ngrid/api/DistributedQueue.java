@@ -186,14 +186,13 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Transfers up to {@code max} elements to a collection, but no more than the queue holds when the call starts.
      * Elements are removed from the queue in batches before they are added to the collection, so no other consumer can
-     * receive them. No elements are removed for a {@code BlockingQueue} that is full or for an unmodifiable collection.
+     * receive them. If the collection throws, the rest of the batch returns to the queue. No elements are removed for a {@code BlockingQueue} that is full or for an unmodifiable collection.
      *
      * @param target the destination; must not be a handle for this queue
      * @param max the maximum number of elements to transfer
      * @return the number of elements transferred
      * @throws DrainException if the collection is full or rejects an element, or if a poll is not executed after earlier
-     *     ones have moved elements; {@link DrainException#elements} returns
-     *     the elements that were removed but not added, and all others are in the collection or still in the queue
+     *     ones have moved elements; {@link DrainException#elements} has any elements that could not return to the cluster
      * @throws CodecException if some elements cannot be decoded; they become dead letters, and the rest of their batch
      *     is in the collection
      * @throws IllegalArgumentException if the collection is this queue

@@ -7,12 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the target collection of {@link DistributedQueue#drainTo} does not accept an element. Elements accepted
- * earlier are in the collection, {@link #elements} returns those that were removed from the queue but not added, and
- * all others are still in the queue.
+ * earlier are in the collection. That element and the following ones are in the queue, at their positions.
+ *
+ * <p>Elements are polled in batches, so the rest of the batch has to return to the queue. It becomes dead letters instead if the
+ * collection has been so slow that its node has meanwhile made a thousand other writes. If neither is possible, as in an outage
+ * or below feature level 15, {@link #elements} has that rest. The message states which case applies.
  *
  * <p>This class extends {@link IllegalStateException}, which a full collection conventionally throws. The cause is the
  * exception thrown by the collection. If the collection is a distributed queue and the cause is an
- * {@link OutcomeUnknownException}, the first of the returned elements may have been added.
+ * {@link OutcomeUnknownException}, the rejected element may have been added to it too.
  *
  * <p>It is also thrown, without elements, if a poll of the drain is not executed after earlier ones have moved elements. The cause is then that
  * {@link NotExecutedException}, and the message has their number.
@@ -36,8 +39,8 @@ public class DrainException extends IllegalStateException {
     }
 
     /**
-     * Returns the elements that were removed from the queue but not added to the collection. The caller is responsible
-     * for processing them. The first element is the one that the collection rejected.
+     * Returns the elements that were not added to the collection, and that the cluster has not taken back. The caller is
+     * responsible for processing them. If an {@link OutcomeUnknownException} is suppressed, the cluster may have them too.
      *
      * @return the elements in queue order; empty if there are none, and after deserialization
      */

@@ -101,13 +101,14 @@ public interface QueueAdmin<E> {
     void deliverNow(long sequence);
 
     /**
-     * Atomically removes an element in any state and appends it to a queue. There it is a new element: it is ready, has
+     * Atomically removes an element in any state and appends it to a queue. There it is a new element: it has
      * no attempts, and its TTL starts again. From release 1.6, a dead letter or redriven element arrives as if it had
      * been redriven, and so never expires. A move never displaces another element, whatever the target's
      * {@link FullPolicy}.
      *
-     * <p>The move ends any delay. An element in flight is removed as by {@link #delete}, so both its consumer and a
-     * consumer of the target may handle it.
+     * <p>From feature level 15, the element keeps the rest of its delay, also that of a retry. Call {@link #deliverNow}
+     * first to end it. An element in flight is removed as by {@link #delete}, so both its consumer and a consumer of the
+     * target may handle it.
      *
      * @param sequence the sequence of the element
      * @param targetQueue the name of an existing queue, which may be this one. It must have the same codec. Its class
@@ -115,7 +116,7 @@ public interface QueueAdmin<E> {
      * @return the sequence of the element in the target
      * @throws NotExecutedException if the element or the target does not exist, or the target is incompatible or full
      * @throws StorageFullException if the disk is full
-     * @throws IllegalArgumentException if the target is a dead-letter queue
+     * @throws IllegalArgumentException if the target is a dead-letter queue, or the element would expire there during its delay
      * @throws ConfigurationException if {@code targetQueue} is not a valid name
      */
     long move(long sequence, String targetQueue);

@@ -196,6 +196,12 @@ public final class FeatureLevel {
     /** A conditional put keeps the deadline of the entry that it replaces, unless the map has a time to live. */
     public static final int KEPT_EXPIRY = 15;
 
+    /** The elements that the target of a drain has not accepted return to their queue, and a move keeps the remaining delay. */
+    public static final int KEPT_PLACES = 15;
+
+    /** A subscription's {@code element.ttl} counts from the time at which a delayed publication is due. */
+    public static final int TTL_FROM_DUE_TIME = 15;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 15;
 

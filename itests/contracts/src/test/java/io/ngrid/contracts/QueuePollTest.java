@@ -9,9 +9,11 @@ import io.ngrid.api.DrainException;
 import io.ngrid.api.OfferOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -77,6 +79,15 @@ class QueuePollTest extends Contract {
         DistributedQueue<String> other = queue(name + "-other");
         assertThat(queue.drainTo(other)).isEqualTo(1);
         assertThat(other).containsExactly("c");
+    }
+
+    @Case(queue = "drainTo(Collection)")
+    void drainToLeavesWhatItsTargetRejects() {
+        queue.addAll(List.of("1", "two", "3"));
+        TreeSet<String> numbers = new TreeSet<>(Comparator.comparingInt(Integer::parseInt));
+        assertThatThrownBy(() -> queue.drainTo(numbers)).isInstanceOf(DrainException.class);
+        assertThat(List.copyOf(numbers)).containsExactly("1");
+        assertThat(queue).containsExactly("two", "3");
     }
 
     @Case(queue = "drainTo(Collection,int) clear()")

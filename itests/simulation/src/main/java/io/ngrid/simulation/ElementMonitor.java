@@ -140,12 +140,16 @@ final class ElementMonitor {
             return !done || model.delayed.remove(now.sequence());
         } else if (action instanceof ElementAction.Move move) {
             Model target = model(move.target());
+            boolean delayed = model.delayed.contains(move.sequence());
             boolean fits =
                     target.hasRoom() || (move.target().equals(move.queue()) && model.alive.contains(move.sequence()));
             if (!fits || !model.remove(move.sequence())) {
                 return !done;
             }
             target.alive.add(++target.last);
+            if (delayed) {
+                target.delayed.add(target.last);
+            }
             return result.equals(new Result.Count(target.last));
         }
         model.paused = ((ElementAction.Pause) action).paused();

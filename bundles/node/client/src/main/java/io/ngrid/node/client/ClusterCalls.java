@@ -197,10 +197,13 @@ public final class ClusterCalls {
     }
 
     public WriteResult write(Action action, long nanos) {
+        return write(action, nanos, remaining -> client.writeBlocking(action, remaining));
+    }
+
+    /** Like {@link #write(Action)}, for an action that another method of the client submits. */
+    public WriteResult write(Action action, long nanos, LongFunction<CompletableFuture<WriteResult>> submit) {
         checkNotCallbackThread(client);
-        return awaitUninterruptibly(
-                start(blocking(client, action.bytes(), nanos, remaining -> client.writeBlocking(action, remaining))),
-                nanos);
+        return awaitUninterruptibly(start(blocking(client, action.bytes(), nanos, submit)), nanos);
     }
 
     /**

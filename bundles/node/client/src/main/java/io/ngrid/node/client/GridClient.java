@@ -4,6 +4,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -13,6 +14,7 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,13 @@ public interface GridClient {
     default CompletableFuture<WriteResult> writeBlocking(Action action, long timeoutNanos) {
         return write(action, timeoutNanos);
     }
+
+    /**
+     * Like {@link #writeBlocking}, but the session keeps the result for a while, so that {@link ElementAction.ReturnRest} can find it [S3].
+     *
+     * @param processed completes when the caller will return no element; it must then call {@link #flush}
+     */
+    CompletableFuture<WriteResult> pollReturnable(QueueAction.Poll poll, Future<?> processed, long timeoutNanos);
 
     /** Sends the writes that wait for the next call. */
     default void flush() {}

@@ -88,6 +88,7 @@ public final class ActionCodec {
         REJECT_WITH_TRACE(91, FeatureLevel.STACK_TRACES, BATCHABLE),
         DECLARE_QUEUE(92, FeatureLevel.DECLARATIONS, ALONE),
         DECLARE_MAP(93, FeatureLevel.DECLARATIONS, ALONE),
+        RETURN_REST(94, FeatureLevel.KEPT_PLACES, ALONE),
         RESTORE_DECLARATIONS(95, FeatureLevel.DECLARATIONS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
@@ -195,6 +196,7 @@ public final class ActionCodec {
             case MOVE_ELEMENT -> new ElementAction.Move(in.string(), in.varint(), in.varint(), in.string(), in.bytes());
             case RETURN_DAMAGED -> new ElementAction.ReturnDamaged(in.string(), in.sequences());
             case RETURN_POLLED -> new ElementAction.ReturnPolled(in.string());
+            case RETURN_REST -> new ElementAction.ReturnRest(in.string(), in.varint(), in.sequences());
             case BULK -> ElementAction.Bulk.read(in);
             case PAUSE -> new ElementAction.Pause(in.string(), in.bool());
             case PUT_WITH_TTL -> putWithTtl(in);

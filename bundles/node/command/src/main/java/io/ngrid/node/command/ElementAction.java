@@ -332,6 +332,42 @@ public sealed interface ElementAction extends Action {
         }
     }
 
+    /**
+     * Puts some elements of an earlier poll of this session back into their queue [S3]. The result is a {@link Result.Flag}, which is false if the
+     * session no longer stores the result of that poll.
+     *
+     * @param created the creation index of the queue
+     */
+    record ReturnRest(String queue, long created, List<Long> sequences) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RETURN_REST;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(created);
+            out.longs(sequences);
+        }
+
+        /** The state machine has amended the session instead if it has found the poll. */
+        @Override
+        public Result execute(Executor executor) {
+            return new Result.Flag(false);
+        }
+    }
+
     /** Implemented by the state machine. */
     interface Handler {
         Result execute(Cancel action);

@@ -1,6 +1,7 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
@@ -8,6 +9,7 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
 import java.util.List;
@@ -133,6 +135,7 @@ final class ElementExecution implements ElementAction.Handler {
         }
         DeliveryRecord record = holder.record(sequence);
         boolean wasDead = holder.origin() != null || (record != null && record.ttlExempt());
+        long delay = remainingDelay(holder, record);
         Execution.Savepoint savepoint = execution.savepoint();
         remove(holder, sequence);
         QueueState destination = Objects.requireNonNull(execution.queue(action.target()));
@@ -140,15 +143,32 @@ final class ElementExecution implements ElementAction.Handler {
             execution.rollBack(savepoint);
             return wrongState(queue, sequence, "does not fit, because queue " + action.target() + " is full");
         }
-        if (wasDead && queues.keyed().addExempt(destination, Slice.of(action.body()))) {
+        if (wasDead && queues.keyed().addExempt(destination, Slice.of(action.body()), delay)) {
             return new Result.Count(destination.tail());
         }
-        Result offered = queues.execute(new QueueAction.OfferWith(action.target(), action.body(), null, 0));
-        if (offered instanceof Result.Failed) {
+        Result offered = queues.execute(new QueueAction.OfferWith(action.target(), action.body(), null, delay));
+        if (offered instanceof Result.Failed failed) {
             execution.rollBack(savepoint);
-            return offered;
+            return delay > 0 && failed.reason() == Result.Reason.NOT_ALLOWED
+                    ? Execution.rejected(
+                            failed.reason(),
+                            "element " + sequence + " of queue " + action.queue() + " keeps its delay in a move, but "
+                                    + failed.message() + ". End its delay first, or choose a target with a longer TTL")
+                    : offered;
         }
         return new Result.Count(destination.tail());
+    }
+
+    /** The rest of the delay of an offer or a retry. That of a dead letter concerns only the consumers of the dead-letter queue. */
+    private long remainingDelay(QueueState holder, @Nullable DeliveryRecord record) {
+        if (execution.level() < FeatureLevel.KEPT_PLACES
+                || holder.origin() != null
+                || record == null
+                || record.status() == Status.IN_FLIGHT
+                || record.deadline() == DeliveryRecord.NO_DEADLINE) {
+            return 0;
+        }
+        return Math.max(0, Math.min(record.deadline() - execution.now(), DeliveryAction.MAX_DELAY_NANOS));
     }
 
     @Override

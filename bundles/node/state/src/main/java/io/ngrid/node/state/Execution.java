@@ -501,7 +501,11 @@ final class Execution implements Action.Executor {
         session = session.settle(command.floor(), command.closed(), command.readEmpty(), this::discard);
         Outcome outcome = deduplicate(session, command.sequence(), command.action());
         if (outcome == null) {
-            Result result = command.action().execute(this);
+            SessionState returned = command.action() instanceof ElementAction.ReturnRest rest
+                    ? PolledElements.returnRest(this, session, rest)
+                    : null;
+            Result result = returned == null ? command.action().execute(this) : new Result.Flag(true);
+            session = returned == null ? session : returned;
             session = session.executed(command.sequence(), 1, result); // [S1] [S3] stored atomically with the effect
             outcome = new Outcome.Executed(result);
         } else if (command.action() instanceof ElementAction.ReturnDamaged damaged

@@ -86,13 +86,16 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
      *
      * @return false if the cluster is below {@link FeatureLevel#CLIENT_FAILOVER}; nothing is appended then
      */
-    boolean addExempt(QueueState queue, Slice body) {
+    boolean addExempt(QueueState queue, Slice body, long delayNanos) {
         if (level < FeatureLevel.CLIENT_FAILOVER) {
             return false;
         }
-        DeliveryRecord record = execution.withOptions(DeliveryRecord.offered(now, 0), execution.envelope(body), 0);
+        DeliveryRecord record = execution
+                .withOptions(DeliveryRecord.offered(now, delayNanos), execution.envelope(body), 0)
+                .exemptFromTtl();
+        QueueState after = queue.stamped(now).skip(1).insert(queue.tail(), record);
         execution.put(new BodyChange.Put(queue.created(), queue.tail(), body));
-        execution.store(queue, execution.redriven(queue.stamped(now).skip(1), queue.tail(), record, body.length()));
+        execution.store(queue, execution.redrivenFirst(after, record).withSize(queue.tail(), body.length()));
         return true;
     }
 

@@ -6,16 +6,22 @@ import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.SessionState;
+import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Saves in the result of a poll what its elements need to return to their queue, and returns them [S3] [D7]. */
 final class PolledElements {
     // The reasons are stored, so all releases must use the same text.
     private static final String REASON_AFTER_DAMAGE = "the reason was removed by a poll that found a damaged element";
     private static final String REASON_AFTER_RETURN = "the reason was removed by a poll that was too large";
+    private static final String REASON_AFTER_DRAIN = "the reason was removed by a drain whose target failed";
 
     private PolledElements() {}
 
@@ -77,6 +83,31 @@ final class PolledElements {
             }
         }
         return new Polled(polled.queue(), List.of());
+    }
+
+    /** Returns the session with the amended result, or null if none of its results has all the elements. */
+    static @Nullable SessionState returnRest(
+            Execution execution, SessionState session, ElementAction.ReturnRest action) {
+        Set<Long> rest = new HashSet<>(action.sequences());
+        if (rest.isEmpty() || rest.contains(Polled.RETURNED)) {
+            return null;
+        }
+        for (StoredResults.Run run : session.results().runs()) {
+            if (run.result() instanceof Polled polled
+                    && polled.queue() == action.created()
+                    && new HashSet<>(polled.sequences()).containsAll(rest)) {
+                List<Long> remaining = new ArrayList<>(polled.sequences());
+                for (int position = remaining.size() - 1; position >= 0; position--) {
+                    if (rest.contains(remaining.get(position))) {
+                        remaining.set(position, Polled.RETURNED);
+                        returnOne(execution, action.queue(), polled, position, false, REASON_AFTER_DRAIN);
+                    }
+                }
+                return session.amended(
+                        run.first(), new Polled(polled.queue(), remaining, polled.orderingKeys(), polled.options()));
+            }
+        }
+        return null;
     }
 
     /** Returns an element that is damaged, or that follows a damaged one. */

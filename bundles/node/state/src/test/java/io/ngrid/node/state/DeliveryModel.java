@@ -235,13 +235,14 @@ final class DeliveryModel {
     }
 
     /** Moves an element to the end of the queue. Returns its new sequence, or 0. */
-    long move(boolean dead, long sequence) {
+    long move(boolean dead, long sequence, boolean keepsDelay) {
         Element element = find(dead, sequence);
         if (element == null || (element.dead && present() >= capacity)) {
             return 0;
         }
+        boolean waits = !element.dead && state(element) == ElementState.DELAYED;
         delete(dead, sequence);
-        offer(1, 0);
+        offer(1, keepsDelay && waits ? Math.max(0, element.deadline - time) : 0);
         return tail - 1;
     }
 

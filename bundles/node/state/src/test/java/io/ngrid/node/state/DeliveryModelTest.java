@@ -129,7 +129,7 @@ class DeliveryModelTest {
                         model.deliverNow(dead, sequence),
                         new Result.Done());
             case 3 -> {
-                long moved = model.move(dead, sequence);
+                long moved = model.move(dead, sequence, grid.state.level() >= FeatureLevel.KEPT_PLACES);
                 long created = grid.state.queues().get("q").get().created();
                 expect(
                         grid.run(new ElementAction.Move(queue, created, sequence, "q", new byte[1])),

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for single elements [Q23] and pausing [Q24] that {@link DeliveryModelTest} does not cover. */
 class ElementTest {
@@ -91,6 +92,52 @@ class ElementTest {
 
         assertThat(queue("target").totalSize()).isEqualTo(kept);
         assertThat(queue("target").isReady(2)).isEqualTo(kept == 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"offered", "retry", "blocked", "redriven"})
+    void moveKeepsTheRemainingDelay(String kind) {
+        grid.upgradeTo(FeatureLevel.KEPT_PLACES);
+        create("q", DeliverySettings.UNSET);
+        create("target", DeliverySettings.UNSET);
+        byte[] body = Envelope.wrap(bytes("a"), OfferOptions.NONE.withOrderingKey("k"));
+        grid.run(new QueueAction.OfferWith("q", body, null, kind.equals("offered") ? 3 * HOUR : 0));
+        if (kind.equals("redriven")) {
+            grid.run(new DeliveryAction.Reject(receive(), "no customer"));
+            grid.run(new ElementAction.Retry("q", 1));
+        }
+        if (kind.equals("blocked")) {
+            grid.run(new QueueAction.OfferWith("q", body, null, 3 * HOUR));
+        } else if (!kind.equals("offered")) {
+            grid.run(new DeliveryAction.Nack(receive(), 3 * HOUR, true, "later"));
+        }
+        grid.advance(HOUR);
+
+        assertThat(grid.run(new ElementAction.Move(
+                        "q", queue("q").created(), queue("q").tail() - 1, "target", body)))
+                .isEqualTo(new Result.Count(1));
+
+        grid.advance(2 * HOUR - HOUR / 60);
+        assertThat(grid.run(poll("target")).elements()).isEmpty();
+        grid.advance(HOUR / 30);
+        assertThat(grid.run(poll("target")).elements()).containsExactly(1L);
+    }
+
+    @Test
+    void moveIsRejectedIfTheElementWouldExpireDuringItsDelay() {
+        grid.upgradeTo(FeatureLevel.KEPT_PLACES);
+        create("q", DeliverySettings.UNSET);
+        create("target", DeliverySettings.UNSET.withElementTtl(Duration.ofHours(1)));
+        grid.run(new QueueAction.OfferWith("q", bytes("a"), null, 3 * HOUR));
+
+        assertThat(grid.run(move(1, "target")))
+                .isInstanceOfSatisfying(
+                        Result.Failed.class,
+                        failed -> assertThat(failed.message()).contains("element 1", "End its delay first"));
+
+        assertThat(queue("q").contains(1)).isTrue();
+        grid.run(new ElementAction.DeliverNow("q", 1));
+        assertThat(grid.run(move(1, "target"))).isEqualTo(new Result.Count(1));
     }
 
     @Test

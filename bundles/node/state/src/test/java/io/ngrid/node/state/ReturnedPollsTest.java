@@ -124,6 +124,27 @@ class ReturnedPollsTest {
     }
 
     @Test
+    void theRestOfAPollReturnsOnceAndOnlyWhileItsResultIsStored() {
+        create(FeatureLevel.KEPT_PLACES, DeliverySettings.UNSET);
+        LongStream.range(0, 4).forEach(i -> offer(OfferOptions.NONE));
+        assertThat(poll("q", 3)).containsExactly(1L, 2L, 3L);
+        long poll = grid.state.firstUnsettled(TestGrid.SESSION) - 1;
+        long created = grid.state.queue("q").created();
+        Action rest = new ElementAction.ReturnRest("q", created, List.of(2L, 3L));
+        Outcome returned = new Outcome.Executed(new Result.Flag(true));
+        Outcome notFound = new Outcome.Executed(new Result.Flag(false));
+
+        assertThat(grid.execute(poll + 1, poll, rest)).isEqualTo(returned);
+        assertThat(grid.execute(poll + 1, poll, rest)).as("a retry").isEqualTo(returned);
+        assertThat(grid.execute(poll + 2, poll, rest)).isEqualTo(notFound);
+        assertThat(grid.execute(poll + 3, poll + 3, new ElementAction.ReturnRest("q", created, List.of(1L))))
+                .isEqualTo(notFound);
+
+        assertThat(grid.bodies.matches(grid.state)).isTrue();
+        assertThat(grid.state.queue("q").readyFrom(0, 9)).containsExactly(2L, 3L, 4L);
+    }
+
+    @Test
     void aResultBelowTheLevelHasNoOptions() {
         create(FeatureLevel.RETURNED_POLLS - 1, DeliverySettings.UNSET);
         offer(OfferOptions.NONE.withPriority(9));

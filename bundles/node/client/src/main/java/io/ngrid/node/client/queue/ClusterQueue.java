@@ -555,16 +555,33 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private QueueDrain.Taken<E> take(int max) {
         if (max == 0) {
-            return new QueueDrain.Taken<>(List.of(), null);
+            return new QueueDrain.Taken<>(List.of(), null, PolledBatch.FINAL);
         }
-        WriteResult response = pollNow(max);
-        drainSize.onPolled(response.bodies());
-        Batch<E> batch = batch(response, true);
+        if (calls.level() < FeatureLevel.KEPT_PLACES) {
+            WriteResult response = pollNow(max);
+            drainSize.onPolled(response.bodies());
+            return taken(batch(response, true), PolledBatch.FINAL);
+        }
+        ReturnableBatch returnable = new ReturnableBatch(name, client, calls);
+        try {
+            WriteResult response = startTrace().polled(returnable.poll(pollAction(max, 0)));
+            drainSize.onPolled(response.bodies());
+            Batch<E> batch = batch(response, false);
+            returnable.select(response, batch.positions());
+            return taken(batch, returnable);
+        } catch (RuntimeException | Error e) {
+            returnable.close();
+            throw e;
+        }
+    }
+
+    private QueueDrain.Taken<E> taken(Batch<E> batch, PolledBatch polled) {
         return new QueueDrain.Taken<>(
                 batch.elements(),
                 batch.undecodable().isEmpty()
                         ? null
-                        : deadLetters.store(batch.undecodable(), List.of()).join());
+                        : deadLetters.store(batch.undecodable(), List.of()).join(),
+                polled);
     }
 
     /** Rejects a collection that is this handle, or another handle to the same queue. */
@@ -614,21 +631,26 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return batch.elements();
     }
 
-    /** Elements that were polled together. One that cannot be decoded must not lose the others. */
-    private record Batch<E>(List<E> elements, List<DeadLetters.Letter> undecodable) {}
+    /**
+     * Elements that were polled together. One that cannot be decoded must not lose the others.
+     *
+     * @param positions those of the decoded elements in the result
+     */
+    private record Batch<E>(List<E> elements, List<Integer> positions, List<DeadLetters.Letter> undecodable) {}
 
     /**
-     * @param release whether to drop each body once it is decoded, so that the heap need not hold a large batch twice. An asynchronous poll keeps
-     *     them, because its caller can still abandon it
+     * @param release whether to drop each body once it is decoded, so that the heap need not hold a large batch twice. An asynchronous poll and
+     *     a drain keep them, because they can still become dead letters
      */
     private Batch<E> batch(WriteResult response, boolean release) {
         List<Long> sequences = Failures.expect(Result.Polled.class, response).sequences();
         ElementDecoder<E> decoder = this::decode;
-        Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>());
+        Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < sequences.size(); i++) {
             byte[] body = response.bodies().get(i);
             try {
                 batch.elements().add(decoder.decodeRemoved(body, sequences.get(i)));
+                batch.positions().add(i);
                 if (release && response.bodies() instanceof ArrayList<byte[]> assembled) {
                     assembled.set(i, RELEASED);
                 }

@@ -4,22 +4,28 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DrainException;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.BatchTooLargeException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.Payloads;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Moves elements from a queue into a caller's collection. Each element is polled before it is added, because the
- * opposite order would duplicate elements under concurrent polls. Elements that the collection rejects are therefore
- * returned in the exception.
+ * opposite order would duplicate elements under concurrent polls. If the collection throws, the rest of the batch
+ * returns to the queue. The exception carries only the elements that the cluster has not taken back.
  */
 final class QueueDrain<E> {
     static final int BATCH = 1_000;
+
+    /** Each element is a write to such a target, and a batch can return only while few writes have followed its poll [S3]. */
+    private static final int DISTRIBUTED_BATCH = 32;
 
     /** The number of elements for the next poll of a handle's drains. It follows the sizes that they have seen. Thread-safe. */
     static final class BatchSize {
@@ -48,7 +54,7 @@ final class QueueDrain<E> {
      * @param elements those that could be decoded
      * @param undecodable describes the others; null if there are none
      */
-    record Taken<E>(List<E> elements, @Nullable CodecException undecodable) {}
+    record Taken<E>(List<E> elements, @Nullable CodecException undecodable, PolledBatch polled) {}
 
     private final String queue;
     private final Source<E> source;
@@ -73,10 +79,14 @@ final class QueueDrain<E> {
         int drained = 0;
         while (drained < max) {
             Taken<E> batch = take(Math.min(max - drained, room()), drained);
+            try {
+                addToTarget(batch);
+            } finally {
+                batch.polled().close();
+            }
             if (batch.elements().isEmpty() && batch.undecodable() == null) {
                 break;
             }
-            addToTarget(batch);
             if (batch.undecodable() != null) {
                 throw batch.undecodable();
             }
@@ -112,7 +122,7 @@ final class QueueDrain<E> {
         }
         int remaining = bounded.remainingCapacity();
         if (remaining > 0) {
-            return Math.min(remaining, BATCH);
+            return Math.min(remaining, bounded instanceof DistributedQueue<?> ? DISTRIBUTED_BATCH : BATCH);
         }
         if (bounded instanceof DistributedQueue<?>) {
             return 1; // it may drop its oldest element to make room
@@ -127,20 +137,38 @@ final class QueueDrain<E> {
             try {
                 target.add(elements.get(i));
             } catch (RuntimeException | Error e) { // includes Errors, because these are the only copies of the elements
-                throw rejected(e, elements.subList(i, elements.size()), batch.undecodable());
+                throw rejected(e, batch, i);
             }
         }
     }
 
-    private DrainException rejected(Throwable cause, List<E> rest, @Nullable CodecException undecodable) {
+    private DrainException rejected(Throwable cause, Taken<E> batch, int first) {
+        PolledBatch.Returned returned = batch.polled().returnFrom(first);
+        List<E> rest = batch.elements()
+                .subList(first + returned.count(), batch.elements().size());
         DrainException exception = new DrainException(
-                "the collection rejected an element of queue " + queue + ": " + Printable.value(cause) + "; "
-                        + rest.size() + " polled elements exist only in this exception (see elements())",
+                "the collection rejected an element of queue " + queue + ": " + Printable.value(cause)
+                        + describe(returned, rest.size()),
                 cause,
                 rest);
-        if (undecodable != null) {
-            exception.addSuppressed(undecodable);
-        }
+        Stream.of(batch.undecodable(), returned.failure())
+                .filter(Objects::nonNull)
+                .forEach(exception::addSuppressed);
         return exception;
+    }
+
+    private static String describe(PolledBatch.Returned returned, int others) {
+        String text = "";
+        if (returned.count() > 0) {
+            text = returned.deadLetters()
+                    ? "; " + returned.count() + " polled elements have become dead letters, so redrive them"
+                    : "; that element and the following ones stay in the queue";
+        }
+        if (others == 0) {
+            return text;
+        }
+        return text + "; " + others + " polled elements "
+                + (returned.failure() instanceof OutcomeUnknownException ? "may " : "")
+                + "exist only in this exception (see elements())";
     }
 }

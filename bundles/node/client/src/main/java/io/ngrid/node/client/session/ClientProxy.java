@@ -391,6 +391,7 @@ public final class ClientProxy {
             return next;
         }
         next = reads.resendTimer.nextDueNanos(writes.resendTimer.nextDueNanos(next));
+        next = writes.window().nextDueNanos(next);
         return handshake.nextDueNanos(batcher.nextDueNanos(next));
     }
 

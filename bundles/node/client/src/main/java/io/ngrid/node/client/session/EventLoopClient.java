@@ -24,6 +24,7 @@ import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -248,6 +249,15 @@ public final class EventLoopClient implements GridClient {
         }
         PendingWrite write = new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner);
         write.blocksCaller = blocksCaller;
+        return submit(write, false);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> pollReturnable(
+            QueueAction.Poll poll, Future<?> processed, long timeoutNanos) {
+        PendingWrite write = new PendingWrite(poll, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner);
+        write.blocksCaller = true;
+        write.processed = processed;
         return submit(write, false);
     }
 

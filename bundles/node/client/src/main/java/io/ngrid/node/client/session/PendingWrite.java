@@ -10,6 +10,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** A write that has not completed, including a poll, receive or offer that waits [S5]. */
@@ -32,6 +33,10 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     /** Whether its caller makes no further call until it completes. Set before it is submitted. */
     boolean blocksCaller;
+
+    /** For a poll whose caller may return elements, completes when it no longer does [S3]. Set before it is submitted. */
+    @Nullable
+    Future<?> processed;
 
     Phase phase = Phase.QUEUED;
     long sequence;

@@ -4,6 +4,7 @@ import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.SizeLimits;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ final class SequenceWindow {
 
     /** A ring buffer indexed by sequence. The slot of a settled sequence is null. */
     private final @Nullable PendingWrite[] inFlight = new PendingWrite[MAX_OPERATIONS];
+
+    private final KeptPolls kept = new KeptPolls();
 
     private long floor = 1;
     private long next = 1;
@@ -42,7 +45,7 @@ final class SequenceWindow {
      * earlier results waits without a sequence, so that renewals can overtake it [R7].
      */
     boolean admits(PendingWrite write) {
-        return next - floor < MAX_OPERATIONS - (write.renews ? 0 : RESERVED_OPERATIONS)
+        return next - Math.min(floor, kept.lowestReserved()) < MAX_OPERATIONS - (write.renews ? 0 : RESERVED_OPERATIONS)
                 && (bytes == renewalBytes && !write.renews
                         || bytes + write.bytes() <= limits.windowBytes()
                         || hasReserveFor(write))
@@ -58,6 +61,9 @@ final class SequenceWindow {
         if (!admits(write)) {
             throw new IllegalStateException(
                     "sequence " + next + " does not fit into the window that starts at " + floor);
+        }
+        if (kept.removeBelow(next + 1 - MAX_OPERATIONS)) {
+            closed = null;
         }
         write.sequence = next++;
         inFlight[slot(write.sequence)] = write;
@@ -100,19 +106,40 @@ final class SequenceWindow {
         }
     }
 
+    /** Makes the cluster keep the result of a poll that is about to be settled, until its caller has processed it. */
+    void keep(PendingWrite poll, Future<?> processed, long now) {
+        kept.add(poll.sequence, processed, now);
+    }
+
+    void releaseProcessed(long now) {
+        if (kept.update(now)) {
+            closed = null;
+        }
+    }
+
+    /** See {@link KeptPolls#nextDueNanos}. */
+    long nextDueNanos(long limit) {
+        return kept.nextDueNanos(limit);
+    }
+
     /** The lowest sequence that is not settled. */
     long floor() {
         return floor;
     }
 
-    /** The settled sequences above the floor, in ascending order. */
+    /** The lowest sequence whose result the cluster must keep. */
+    long reportedFloor() {
+        return Math.min(floor, kept.lowest());
+    }
+
+    /** The sequences above the reported floor whose results are no longer needed, in ascending order. */
     List<Long> closed() {
-        if (next - floor == size) {
+        if (next - reportedFloor() == size) {
             return List.of();
         }
         if (closed == null) {
-            closed = LongStream.range(floor, next)
-                    .filter(sequence -> get(sequence) == null)
+            closed = LongStream.range(reportedFloor(), next)
+                    .filter(sequence -> get(sequence) == null && !kept.contains(sequence))
                     .boxed()
                     .toList();
         }

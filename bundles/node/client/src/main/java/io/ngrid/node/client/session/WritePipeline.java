@@ -235,11 +235,12 @@ final class WritePipeline {
         receiveSizes.onPart(write, elements, (long) ((now - write.sentNanos) * rounds));
     }
 
-    /** The heap that the incomplete polled batches need. An asynchronous poll keeps its elements while they are decoded, so it counts twice. */
+    /** The heap that the incomplete polled batches need. An asynchronous or returnable poll keeps its elements while they are decoded, so it counts twice. */
     long polledBytes() {
         return window.from(0).stream()
                 .filter(write -> write.action instanceof QueueAction.Poll)
-                .mapToLong(write -> write.parts.bytes() * (write.blocksCaller || write.waits() ? 1 : 2))
+                .mapToLong(write -> write.parts.bytes()
+                        * ((write.blocksCaller || write.waits()) && write.processed == null ? 1 : 2))
                 .sum();
     }
 
@@ -261,6 +262,9 @@ final class WritePipeline {
             consumerFlow.recordAnswer(Action.totalBytes(bodies));
             receiveSizes.onReceived(write, bodies.size());
         }
+        if (write.processed != null && !bodies.isEmpty()) {
+            window.keep(write, write.processed, now);
+        }
         settle(write);
     }
 
@@ -278,8 +282,9 @@ final class WritePipeline {
         flowOf(write).release(write);
     }
 
-    /** Resends the marked writes if the timer is due. */
+    /** Releases the polls that were processed, and resends the marked writes if the timer is due. */
     void tick(long now, long connection) {
+        window.releaseProcessed(now);
         if (resendTimer.fireIfDue(now)) {
             for (PendingWrite write : window.from(0)) {
                 if (write.needsResend) {
@@ -298,6 +303,6 @@ final class WritePipeline {
         long wake = write.wakeConnection == connection ? write.wake : 0;
         List<Long> closed = window.closed();
         Action action = write.request();
-        out.accept(new Request.Write(session, write.sequence, window.floor(), closed, resent, wake, action));
+        out.accept(new Request.Write(session, write.sequence, window.reportedFloor(), closed, resent, wake, action));
     }
 }

@@ -2,17 +2,23 @@ package io.ngrid.node.client.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DrainException;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,13 +28,14 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every element that drainTo removes ends up in the collection or in the exception, and a drain that feeds back into
+ * Every element that drainTo removes ends up in the collection, back in the cluster, or in the exception. A drain that feeds back into
  * the queue terminates.
  */
 class QueueDrainTest {
@@ -78,7 +85,7 @@ class QueueDrainTest {
             if (!moved.isEmpty()) {
                 throw outage;
             }
-            return new QueueDrain.Taken<>(List.of("1"), null);
+            return new QueueDrain.Taken<>(List.of("1"), null, PolledBatch.FINAL);
         };
         QueueDrain<String> drain = new QueueDrain<>("q", source, new QueueDrain.BatchSize(), moved);
 
@@ -89,20 +96,124 @@ class QueueDrainTest {
         assertThatThrownBy(() -> drain.run(9)).as("this run has moved nothing").isSameAs(outage);
     }
 
-    @Test
-    void exceptionCarriesElementsThatTargetRejects() {
-        queue.add("shows the handle that its elements are small");
-        assertThat(queue.drainTo(new ArrayList<>())).isOne();
-        queue.addAll(List.of("1", "2", "no", "4"));
-        List<String> rejecting = new ArrayList<>() {
+    /** Accepts every element except "no", and first runs a task for that one. */
+    private static List<String> rejecting(Runnable beforeRejection) {
+        return new ArrayList<>() {
             @Override
             public boolean add(String element) {
                 if (element.equals("no")) {
+                    beforeRejection.run();
                     throw new ClassCastException("invalid element");
                 }
                 return super.add(element);
             }
         };
+    }
+
+    private void fillForOnePoll(String... elements) {
+        queue.add("shows the handle that its elements are small");
+        assertThat(queue.drainTo(new ArrayList<>())).isOne();
+        queue.addAll(List.of(elements));
+    }
+
+    private DrainException failedDrain(Collection<String> target) {
+        return catchThrowableOfType(DrainException.class, () -> queue.drainTo(target));
+    }
+
+    @Test
+    void theRestReturnsToItsPlaceIfTheTargetThrows() {
+        grid.raiseLevel();
+        fillForOnePoll("1", "2", "no", "4");
+        List<String> target = rejecting(() -> queue.addAll(List.of("5", "6")));
+
+        DrainException failure = failedDrain(target);
+
+        assertThat(failure).hasCauseInstanceOf(ClassCastException.class).hasMessageContaining("stay in the queue");
+        assertThat(failure.elements()).isEmpty();
+        assertThat(target).containsExactly("1", "2");
+        assertThat(queue.pollBatch(9)).containsExactly("no", "4", "5", "6");
+    }
+
+    @Test
+    void theRestReturnsAfterALeaderChange() {
+        grid.raiseLevel();
+        fillForOnePoll("1", "no", "3");
+
+        DrainException failure = failedDrain(rejecting(() -> {
+            grid.loseLeader();
+            grid.restoreLeader();
+        }));
+
+        assertThat(failure.elements()).isEmpty();
+        assertThat(queue).containsExactly("no", "3");
+    }
+
+    @Test
+    void theRestReturnsFromAnotherDistributedQueueThatRefusesIt() {
+        grid.raiseLevel();
+        List<String> offered =
+                IntStream.range(0, 3_000).mapToObj(Integer::toString).toList();
+        queue.addAll(offered);
+        ClusterQueue<String> target = new ClusterQueue<>(
+                QueueSettings.of("target", "string").with(DeliverySettings.UNSET.withCapacityBytes(5_000L)),
+                Codecs.string(),
+                grid.client,
+                grid.timeoutNanos,
+                (worker, listener) -> {},
+                Application.UNTRACKED);
+
+        assertThat(failedDrain(target).elements()).isEmpty();
+
+        assertThat(Stream.concat(target.stream(), queue.stream())).isEqualTo(offered);
+    }
+
+    /** The node cannot keep the result of the poll without stopping its other writes. */
+    @Test
+    void theRestBecomesDeadLettersIfTheTargetOutlastsTheWindowOfWrites() {
+        grid.raiseLevel();
+        fillForOnePoll("1", "no", "3");
+        ClusterQueue<String> other = grid.queue("other");
+
+        DrainException failure = failedDrain(
+                rejecting(() -> IntStream.range(0, Request.MAX_WRITES_IN_FLIGHT).forEach(i -> other.add("x"))));
+
+        assertThat(failure).hasMessageContaining("dead letters");
+        assertThat(failure.elements()).isEmpty();
+        assertThat(queue.redrive(9)).isEqualTo(2);
+        assertThat(queue).containsExactly("no", "3");
+    }
+
+    @Test
+    void exceptionCarriesTheRestIfTheClusterIsUnavailable() {
+        grid.raiseLevel();
+        fillForOnePoll("1", "no", "3");
+
+        DrainException failure = failedDrain(rejecting(() -> {
+            grid.loseLeader();
+            grid.expireUnansweredCalls(true);
+        }));
+
+        assertThat(failure.elements()).isEqualTo(List.of("no", "3"));
+        assertThat(failure.getSuppressed()).singleElement().isInstanceOf(NotExecutedException.class);
+    }
+
+    @Test
+    void aCompletedDrainLetsTheClusterReleaseItsElements() {
+        grid.raiseLevel();
+        fillForOnePoll("1", "2");
+        queue.drainTo(new ArrayList<>());
+
+        queue.add("3");
+
+        assertThat(grid.state().sessions().values().single().results().runs())
+                .noneMatch(run -> run.result() instanceof Result.Polled);
+    }
+
+    @Test
+    void exceptionCarriesTheRestBelowTheFeatureLevel() {
+        grid.raiseLevel(FeatureLevel.KEPT_PLACES - 1);
+        fillForOnePoll("1", "2", "no", "4");
+        List<String> rejecting = rejecting(() -> {});
         assertThatThrownBy(() -> queue.drainTo(rejecting))
                 .isInstanceOfSatisfying(
                         DrainException.class, e -> assertThat(e.elements()).isEqualTo(List.of("no", "4")))
@@ -113,8 +224,10 @@ class QueueDrainTest {
     }
 
     /** The collection's failure must not hide an undecodable element. */
-    @Test
-    void exceptionAlsoReportsUndecodableElements() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void exceptionAlsoReportsUndecodableElements(boolean returns) {
+        grid.raiseLevel(returns ? FeatureLevel.KEPT_PLACES : FeatureLevel.KEPT_PLACES - 1);
         queue.addAll(List.of("bad", "b"));
         Codec<String> reader = new Codec<>() {
             @Override
@@ -143,9 +256,11 @@ class QueueDrainTest {
                 (worker, listener) -> {},
                 Application.UNTRACKED);
         assertThatThrownBy(() -> other.drainTo(Arrays.asList())).isInstanceOfSatisfying(DrainException.class, e -> {
-            assertThat(e.elements()).isEqualTo(List.of("b"));
+            assertThat(e.elements()).isEqualTo(returns ? List.of() : List.of("b"));
             assertThat(e.getSuppressed()).singleElement().isInstanceOf(CodecException.class);
         });
+        assertThat(queue.pollBatch(9)).isEqualTo(returns ? List.of("b") : List.of());
+        assertThat(queue.deadLetters(0, 9)).hasSize(1);
     }
 
     @Test

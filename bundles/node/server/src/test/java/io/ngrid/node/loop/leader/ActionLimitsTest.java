@@ -287,6 +287,9 @@ class ActionLimitsTest {
                 }
             }
             Result result = lastResult();
+            if (action instanceof ElementAction.ReturnRest) {
+                return !result.equals(new Result.Flag(false)); // the session has no poll
+            }
             if (action instanceof ElementAction.ReturnDamaged || action instanceof ElementAction.ReturnPolled) {
                 // It has passed all limits if it finds no result to amend.
                 return !(result instanceof Result.Failed failed && failed.reason() == Result.Reason.BAD_COMMAND);

@@ -272,6 +272,7 @@ final class ActionTable {
                     DISK_SHARE,
                     OFFER_SHARE,
                     HELD),
+            row("return-rest", 15, new ElementAction.ReturnRest("q", 1, List.of(1L))),
             row("return-polled", 14, new ElementAction.ReturnPolled("q")),
             row("return-damaged", 13, new ElementAction.ReturnDamaged("q", List.of(1L))),
             row("await-lock", 12, new LockAction.Await(new LockAction.Acquire("free", DIGEST, "owner", MINUTE), true)),

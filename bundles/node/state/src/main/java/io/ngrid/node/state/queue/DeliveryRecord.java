@@ -232,6 +232,11 @@ public record DeliveryRecord(
                 LastError.NONE);
     }
 
+    public DeliveryRecord exemptFromTtl() {
+        return new DeliveryRecord(
+                status, attempts, receipt, deadline, node, true, deadLetter, orderingKey, options, lastError);
+    }
+
     /** Whether the element is simply ready for its first delivery, and needs no record. */
     public boolean isTrivial() {
         return isNew() && options.isNone();
