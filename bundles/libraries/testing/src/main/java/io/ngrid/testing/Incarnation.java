@@ -243,6 +243,7 @@ final class Incarnation {
     private static boolean expiresBy(QueueState queue, long logTime) {
         long next = queue.nextToExpire();
         return queue.firstExpired(logTime) != Long.MAX_VALUE
+                || queue.firstExpiredPublication(logTime) != Long.MAX_VALUE
                 || (next != Long.MAX_VALUE && queue.expiry(next) <= logTime);
     }
 

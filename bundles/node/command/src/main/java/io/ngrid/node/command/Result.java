@@ -78,11 +78,13 @@ public sealed interface Result {
 
         /**
          * @param expires the log time at which the element's own time to live ends, or {@link Long#MAX_VALUE}
+         * @param due from feature level 15, the log time from which the TTL of a delayed publication counts; otherwise 0
          * @param attempts for a dead letter, those in its original queue
          * @param size 0 unless it counts against a capacity in bytes
          */
-        public record Options(int priority, long expires, boolean ttlExempt, int attempts, int size) {
-            public static final Options NONE = new Options(OfferOptions.DEFAULT_PRIORITY, Long.MAX_VALUE, false, 0, 0);
+        public record Options(int priority, long expires, long due, boolean ttlExempt, int attempts, int size) {
+            public static final Options NONE =
+                    new Options(OfferOptions.DEFAULT_PRIORITY, Long.MAX_VALUE, 0, false, 0, 0);
         }
 
         /** Replaces the sequence of an element that has returned to its queue, so that the others keep their positions [D7]. */

@@ -22,6 +22,10 @@ public final class ResultCodec {
     private static final int POLLED_WITH_OPTIONS = 16;
     private static final int DECLARED = 17;
 
+    // How the queue's TTL applies to a polled element, unless it counts from the offer.
+    private static final int TTL_EXEMPT = 1;
+    private static final int TTL_FROM_DUE_TIME = 2;
+
     private ResultCodec() {}
 
     private static void writePolled(ByteWriter out, Result.Polled polled) {
@@ -37,7 +41,10 @@ public final class ResultCodec {
         for (Result.Polled.Options options : polled.options()) {
             out.u8(options.priority());
             out.varint(options.expires() == Long.MAX_VALUE ? 0 : options.expires());
-            out.bool(options.ttlExempt());
+            out.u8(options.due() != 0 ? TTL_FROM_DUE_TIME : options.ttlExempt() ? TTL_EXEMPT : 0);
+            if (options.due() != 0) {
+                out.varint(options.due());
+            }
             out.varint(options.attempts());
             out.varint(options.size());
         }
@@ -54,8 +61,17 @@ public final class ResultCodec {
     private static Result.Polled.Options options(ByteReader in) {
         int priority = in.u8();
         long expires = in.varint();
+        int ttl = in.u8();
+        if (ttl > TTL_FROM_DUE_TIME) {
+            throw new IllegalArgumentException("unknown kind of TTL " + ttl);
+        }
         return new Result.Polled.Options(
-                priority, expires == 0 ? Long.MAX_VALUE : expires, in.bool(), in.integer(), in.integer());
+                priority,
+                expires == 0 ? Long.MAX_VALUE : expires,
+                ttl == TTL_FROM_DUE_TIME ? in.varint() : 0,
+                ttl == TTL_EXEMPT,
+                in.integer(),
+                in.integer());
     }
 
     public static void write(ByteWriter out, Result result) {

@@ -1,6 +1,7 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
@@ -24,6 +25,7 @@ import io.ngrid.node.state.DeclarationRecords;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
+import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
@@ -241,16 +243,21 @@ final class ClusterLoader implements ContentSink {
                     "an element with a timeToLive of " + Duration.ofNanos(ownTtl) + " and a delay of "
                             + Duration.ofNanos(element.delayNanos()) + " would expire before it is delivered");
         }
-        Duration ttl = currentQueue().settings().deliveries().elementTtl();
+        DeliverySettings target = currentQueue().settings().deliveries();
+        Duration ttl = target.elementTtl();
         if (ttl == null && savedTtl == null && ownTtl == 0 && element.ttlNanos() > 0) {
             throw new IllegalArgumentException("an element has a ttl, but " + section + " has no elementTtl");
         }
+        // A shorter TTL in an ordinary queue is no reason to let it count from the due time.
+        boolean fromDueTime = SavedItems.isDelayedPublication(element, target, before.level())
+                && (target.topic() != null || Objects.equals(ttl, savedTtl));
         if (ttl != null
+                && !fromDueTime
                 && !element.retry()
                 && element.ttlNanos() != RestoreAction.NO_TTL
                 && element.delayNanos() >= ttl.toNanos()
                 // such an element would have expired at the source too
-                && !(ttl.equals(savedTtl) && element.ttlNanos() > 0)) {
+                && !(ttl.equals(savedTtl) && element.ttlNanos() > 0 && element.ttlNanos() <= element.delayNanos())) {
             throw new IllegalArgumentException(
                     section + " has element.ttl = " + ttl + ", so an element that is delayed by "
                             + Duration.ofNanos(element.delayNanos()) + " would expire first: raise the TTL");

@@ -441,6 +441,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             return end(queue, due.sequence(), due.record());
         }
         long expired = queue.firstExpired(now);
+        expired = expired == Long.MAX_VALUE ? queue.firstExpiredPublication(now) : expired;
         return expired == Long.MAX_VALUE
                 ? expire(queue, limit)
                 : expireOne(queue, expired, Objects.requireNonNull(queue.record(expired)));
@@ -500,7 +501,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private int expire(QueueState queue, int limit) {
         long first = queue.nextToExpire();
         DeliveryRecord record = queue.record(first);
-        if (record != null && record.ttlExempt()) {
+        if (record != null && (record.ttlExempt() || record.options().due() != 0)) {
             execution.store(queue, queue.skipExpiry(first));
             return 1;
         }

@@ -114,7 +114,9 @@ final class ElementExecution implements ElementAction.Handler {
         if (execution.expiry().isTtlExpired(queue.expiry(sequence, record), execution.now())) {
             return wrongState(queue, sequence, "has exceeded element.ttl; move it to keep it");
         }
-        execution.store(queue, execution.due(queue, sequence, record).ready(sequence, record.ready(record.attempts())));
+        DeliveryRecord ready =
+                record.ready(record.attempts()).dueAt(Math.min(record.options().due(), execution.now()));
+        execution.store(queue, execution.due(queue, sequence, record).ready(sequence, ready));
         return DONE;
     }
 

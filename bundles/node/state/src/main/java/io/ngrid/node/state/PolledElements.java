@@ -69,6 +69,7 @@ final class PolledElements {
         return new Polled.Options(
                 record.options().priority(),
                 record.options().expires(),
+                record.options().due(),
                 record.ttlExempt(),
                 letter == null ? record.attempts() : letter.attempts(),
                 letter == null ? size : letter.size());
@@ -137,7 +138,7 @@ final class PolledElements {
                         polled.orderingKeys().isEmpty()
                                 ? 0
                                 : polled.orderingKeys().get(position),
-                        ElementOptions.of(options.priority(), options.expires()),
+                        ElementOptions.of(options.priority(), options.expires()).withDue(options.due()),
                         LastError.NONE)
                 .withDamage(damaged);
         QueueState after;

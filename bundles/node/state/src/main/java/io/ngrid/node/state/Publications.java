@@ -145,10 +145,18 @@ public final class Publications {
                             + ". Publish smaller or fewer elements, or filter the subscriptions");
         }
         Execution.Savepoint before = execution.savepoint();
+        boolean fromDueTime = delay > 0 && level >= FeatureLevel.TTL_FROM_DUE_TIME;
         for (QueueState subscription : matching) {
-            boolean expires =
-                    subscription.ttlNanos() > 0 && delay >= subscription.ttlNanos() && !subscription.keepsExpired();
+            boolean expires = !fromDueTime
+                    && subscription.ttlNanos() > 0
+                    && delay >= subscription.ttlNanos()
+                    && !subscription.keepsExpired();
             if (!expires && append.test(subscription)) {
+                if (fromDueTime) {
+                    QueueState after = Objects.requireNonNull(
+                            execution.queue(subscription.settings().name()));
+                    execution.store(after, after.withTtlFromDueTime(subscription.tail()));
+                }
                 continue;
             }
             if (!expires && !subscription.isTemporary()) {

@@ -221,7 +221,11 @@ final class QueueExecution implements QueueAction.Handler {
                 letters = letters.insert(sequence, execution.storeReason(after, letters, record, element.stackTrace()));
             } else {
                 record = execution.storeError(after, letters, record, element.lastError());
-                after = stamped(after, element, envelope.ttlNanos());
+                if (SavedItems.isDelayedPublication(element, queue.settings().deliveries(), level)) {
+                    record = record.dueAt(record.deadline());
+                }
+                after = stamped(
+                        after, element, envelope.ttlNanos(), record.options().due() != 0);
                 after = record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record);
                 after = execution.redrivenFirst(after, record).withSize(sequence, element.body().length);
             }
@@ -252,12 +256,12 @@ final class QueueExecution implements QueueAction.Handler {
         return level < FeatureLevel.DELIVERIES ? queue : queue.stamped(now);
     }
 
-    private QueueState stamped(QueueState queue, SavedElement next, long ownTtl) {
+    private QueueState stamped(QueueState queue, SavedElement next, long ownTtl, boolean fromDueTime) {
         long ttl = queue.ttlNanos();
         if (ttl == 0 || next.ttlNanos() == RestoreAction.DEFAULT_TTL) {
             return stamped(queue);
         }
-        if (next.ttlNanos() == RestoreAction.NO_TTL) {
+        if (next.ttlNanos() == RestoreAction.NO_TTL || fromDueTime) {
             // Expiry proceeds in sequence order, so a recent offer time would postpone it for the older elements that
             // follow.
             return queue.totalSize() > 0 ? queue : queue.backdated(now - ttl);

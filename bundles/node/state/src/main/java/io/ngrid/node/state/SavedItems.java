@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Envelope;
@@ -15,6 +16,8 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -38,10 +41,12 @@ public final class SavedItems {
         long now = state.time();
         DeliveryRecord record = owner.record(sequence);
         long expiry = record == null ? owner.expiry(sequence) : owner.expiry(sequence, record);
+        // The TTL of a delayed publication has not begun, so more than the whole of it remains.
+        boolean unbounded =
+                owner.ttlNanos() == 0 || (record != null && record.options().due() > now);
         long ttl = expiry == DeliveryRecord.NO_DEADLINE
                 ? RestoreAction.DEFAULT_TTL
-                : Math.max(
-                        1, Math.min(expiry - now, owner.ttlNanos() == 0 ? RestoreAction.MAX_NANOS : owner.ttlNanos()));
+                : Math.max(1, Math.min(expiry - now, unbounded ? RestoreAction.MAX_NANOS : owner.ttlNanos()));
         if (record == null) {
             return new SavedElement(body, 0, 0, false, ttl, null, null);
         }
@@ -91,6 +96,23 @@ public final class SavedItems {
                                 deadLetter.attempts(),
                                 element.body().length),
                 0);
+    }
+
+    /**
+     * Whether the TTL of a restored element counts from the end of its delay [Q11]. In a queue that no longer subscribes, the remaining time
+     * identifies a publication that the TTL would otherwise end early.
+     */
+    public static boolean isDelayedPublication(SavedElement element, DeliverySettings queue, int level) {
+        if (level < FeatureLevel.TTL_FROM_DUE_TIME
+                || element.delayNanos() == 0
+                || element.retry()
+                || element.attempts() > 0
+                || element.ttlNanos() == RestoreAction.NO_TTL) {
+            return false;
+        }
+        Duration ttl = queue.elementTtl();
+        return queue.topic() != null
+                || (ttl != null && element.delayNanos() >= ttl.toNanos() && element.ttlNanos() > element.delayNanos());
     }
 
     /** What remains of the time to live that an element was offered with; 0 if it has none or is exempt [Q39]. */

@@ -33,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,15 +160,20 @@ class TopicsTest {
     }
 
     @Test
-    void Q36_elementThatWouldExpireDuringDelayCountsAsExpired() {
+    void Q36_elementThatWouldExpireDuringDelayCountsAsExpiredBelowLevel15() {
+        TestGrid old = TestGrid.withSession();
+        old.upgradeTo(FeatureLevel.TTL_FROM_DUE_TIME - 1);
         QueueSettings brief = subscription("brief");
-        create(brief.with(brief.deliveries().withElementTtl(Duration.ofSeconds(1))));
-        create(subscription("other"));
+        Stream.of(
+                        QueueSettings.of(TOPIC, "bytes"),
+                        brief.with(brief.deliveries().withElementTtl(Duration.ofSeconds(1))),
+                        subscription("other"))
+                .forEach(settings -> old.run(new CatalogAction.CreateQueue(settings)));
 
-        grid.run(new QueueAction.OfferWith(TOPIC, new byte[1], null, 2 * SECOND));
+        old.run(new QueueAction.OfferWith(TOPIC, new byte[1], null, 2 * SECOND));
 
-        assertThat(grid.state.counts(queue("brief")).expired()).isEqualTo(1);
-        assertThat(queue("other").totalSize()).isEqualTo(1);
+        assertThat(old.state.counts(old.state.queue("brief")).expired()).isEqualTo(1);
+        assertThat(old.state.queue("other").totalSize()).isEqualTo(1);
     }
 
     @Test

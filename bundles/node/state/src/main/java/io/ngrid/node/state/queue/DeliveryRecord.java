@@ -244,7 +244,7 @@ public record DeliveryRecord(
 
     /** Whether it differs from a trivial record in its priority at most. Such a record is not stored, because the index implies it. */
     boolean isImplied() {
-        return isNew() && options.expires() == NO_DEADLINE;
+        return isNew() && !options.hasExpiry();
     }
 
     private boolean isNew() {
@@ -299,6 +299,16 @@ public record DeliveryRecord(
     /** When its own time to live removes it. An element in flight expires only when it is returned [Q39]. */
     long removalTime() {
         return status == Status.IN_FLIGHT ? NO_DEADLINE : options.expires();
+    }
+
+    /** The {@linkplain ElementOptions#due due time} of a ready element that has one. Others expire only when they become ready [Q11]. */
+    long readyDueTime() {
+        return status == Status.READY && options.due() != 0 ? options.due() : NO_DEADLINE;
+    }
+
+    /** Lets the queue's TTL count from a log time. */
+    public DeliveryRecord dueAt(long time) {
+        return with(options.withDue(time));
     }
 
     DeliveryRecord blocked() {

@@ -18,13 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param ranked their number
  * @param rankedEnd an exclusive upper bound of their sequences, which spares new elements a search
  * @param expiries the {@linkplain DeliveryRecord#removalTime removal time} of each element that has one
+ * @param readyDue the {@linkplain DeliveryRecord#readyDueTime due time} of each ready element whose TTL counts from it
  */
 record OptionIndex(
-        List<SequenceSet> byPriority, long ranked, long rankedEnd, PackedMap<Long> expiries, long memoryBytes) {
+        List<SequenceSet> byPriority,
+        long ranked,
+        long rankedEnd,
+        PackedMap<Long> expiries,
+        PackedMap<Long> readyDue,
+        long memoryBytes) {
     static final OptionIndex NONE = new OptionIndex(
             Collections.nCopies(OfferOptions.MAX_PRIORITY + 1, SequenceSet.NONE),
             0,
             0,
+            new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))),
             new PackedMap<>(RowLayout.numbers(Aggregator.min(Long::longValue))),
             0);
 
@@ -38,6 +45,7 @@ record OptionIndex(
                         ranked,
                         byPriority.stream().mapToLong(SequenceSet::end).max().orElseThrow(),
                         NONE.expiries,
+                        NONE.readyDue,
                         byPriority.stream().mapToLong(SequenceSet::memoryBytes).sum());
     }
 
@@ -73,13 +81,31 @@ record OptionIndex(
     OptionIndex withExpiryChanged(long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
         long from = before == null ? DeliveryRecord.NO_DEADLINE : before.removalTime();
         long to = after == null ? DeliveryRecord.NO_DEADLINE : after.removalTime();
-        if (from == to) {
+        long dueFrom = before == null ? DeliveryRecord.NO_DEADLINE : before.readyDueTime();
+        long dueTo = after == null ? DeliveryRecord.NO_DEADLINE : after.readyDueTime();
+        if (from == to && dueFrom == dueTo) {
             return this;
         }
-        PackedMap<Long> moved =
-                to == DeliveryRecord.NO_DEADLINE ? expiries.without(sequence) : expiries.with(sequence, to);
+        PackedMap<Long> moved = moved(expiries, sequence, from, to);
+        PackedMap<Long> due = moved(readyDue, sequence, dueFrom, dueTo);
         return new OptionIndex(
-                byPriority, ranked, rankedEnd, moved, memoryBytes + moved.memoryBytes() - expiries.memoryBytes());
+                byPriority,
+                ranked,
+                rankedEnd,
+                moved,
+                due,
+                memoryBytes
+                        + moved.memoryBytes()
+                        - expiries.memoryBytes()
+                        + due.memoryBytes()
+                        - readyDue.memoryBytes());
+    }
+
+    private static PackedMap<Long> moved(PackedMap<Long> times, long sequence, long from, long to) {
+        if (from == to) {
+            return times;
+        }
+        return to == DeliveryRecord.NO_DEADLINE ? times.without(sequence) : times.with(sequence, to);
     }
 
     private OptionIndex withRank(int priority, long sequence, boolean present) {
@@ -92,6 +118,7 @@ record OptionIndex(
                 ranked + (present ? 1 : -1),
                 Math.max(rankedEnd, sequence + 1),
                 expiries,
+                readyDue,
                 memoryBytes + changed.memoryBytes() - old.memoryBytes());
     }
 
@@ -103,7 +130,7 @@ record OptionIndex(
         }
         List<SequenceSet> sets = new ArrayList<>(byPriority);
         sets.replaceAll(set -> set.editing(editor));
-        return new OptionIndex(sets, ranked, rankedEnd, expiries.editing(editor), memoryBytes);
+        return new OptionIndex(sets, ranked, rankedEnd, expiries.editing(editor), readyDue, memoryBytes);
     }
 
     /** The lowest ranked sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */
@@ -124,7 +151,8 @@ record OptionIndex(
     public boolean equals(@Nullable Object other) {
         return other instanceof OptionIndex that
                 && byPriority.equals(that.byPriority)
-                && expiries.equals(that.expiries);
+                && expiries.equals(that.expiries)
+                && readyDue.equals(that.readyDue);
     }
 
     @Override

@@ -330,7 +330,13 @@ public final class QueueState {
         return deliveries.offerTimes().offeredBy(sequence);
     }
 
-    /** The number of elements that were offered by a log time, except those that are in flight or never expire. Visits every record. */
+    private long ttlStart(long sequence, @Nullable DeliveryRecord record) {
+        return record == null || record.options().due() == 0
+                ? offeredBy(sequence)
+                : record.options().due();
+    }
+
+    /** The number of elements whose TTL has begun by a log time, except those that are in flight or never expire. Visits every record. */
     public long countOfferedBy(long time) {
         long count = 0;
         for (long first = elementFrom(0), end; first != Long.MAX_VALUE; first = elementFrom(end)) {
@@ -338,23 +344,49 @@ public final class QueueState {
             end = record == null ? expiryRunEnd(first) : first + 1;
             boolean exempt =
                     record != null && (record.ttlExempt() || record.status() == DeliveryRecord.Status.IN_FLIGHT);
-            count += exempt || offeredBy(first) > time ? 0 : end - first;
+            count += exempt || ttlStart(first, record) > time ? 0 : end - first;
         }
         return count;
     }
 
-    /** The log time at which an element's TTL expires; {@link DeliveryRecord#NO_DEADLINE} if it has none. */
+    /** The log time at which the TTL of an element without a record expires; {@link DeliveryRecord#NO_DEADLINE} if it has none. */
     public long expiry(long sequence) {
+        return ttlNanos() == 0 ? DeliveryRecord.NO_DEADLINE : ttlEnd(offeredBy(sequence));
+    }
+
+    private long ttlEnd(long start) {
         long ttl = ttlNanos();
-        long offered = ttl == 0 ? Long.MAX_VALUE : offeredBy(sequence);
-        return offered == Long.MAX_VALUE ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(offered + ttl);
+        return ttl == 0 || start == Long.MAX_VALUE ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(start + ttl);
     }
 
     /** The log time at which an element expires, by its own time to live [Q39] or that of the queue. */
     public long expiry(long sequence, DeliveryRecord record) {
         return record.ttlExempt()
                 ? DeliveryRecord.NO_DEADLINE
-                : Math.min(expiry(sequence), record.options().expires());
+                : Math.min(
+                        record.options().due() == 0
+                                ? expiry(sequence)
+                                : ttlEnd(record.options().due()),
+                        record.options().expires());
+    }
+
+    /** The ready delayed publication that was due first, if the queue's TTL ends it by the given time; otherwise {@link Long#MAX_VALUE}. */
+    public long firstExpiredPublication(long time) {
+        long due = options().readyDue().aggregate();
+        return due == Long.MAX_VALUE || ttlEnd(due) > time
+                ? Long.MAX_VALUE
+                : Objects.requireNonNull(options().readyDue().ceiling(0, due)).key;
+    }
+
+    /** Lets the TTL of the elements from a sequence, which were just appended with a delay, count from the end of that delay [Q11]. */
+    public QueueState withTtlFromDueTime(long first) {
+        DeliveryState changed = deliveries;
+        for (Iterator<RecordedElement> added = recordsFrom(first); added.hasNext(); ) {
+            RecordedElement element = added.next();
+            changed = changed.with(
+                    element.sequence(), element.record().dueAt(element.record().deadline()));
+        }
+        return with(changed);
     }
 
     /** The lowest element that is not in flight and whose own time to live ends by the given time; {@link Long#MAX_VALUE} if there is none. */
@@ -392,6 +424,7 @@ public final class QueueState {
         if (settings.deliveries().elementTtl() == null) {
             return end;
         }
+        end = Math.min(end, ttlEnd(options().readyDue().aggregate()));
         long next = nextToExpire();
         return next == Long.MAX_VALUE ? end : Math.min(end, expiry(next));
     }
@@ -422,7 +455,7 @@ public final class QueueState {
         return rest.with(rest.deliveries.counted(0, count).expiredBelow(first + count));
     }
 
-    /** Moves the expiry scan past an element that is exempt from the TTL. */
+    /** Moves the expiry scan past an element whose TTL does not count from its offer. */
     public QueueState skipExpiry(long sequence) {
         return with(deliveries.expiredBelow(sequence + 1));
     }

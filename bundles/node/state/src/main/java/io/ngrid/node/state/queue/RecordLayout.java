@@ -56,7 +56,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
                         : record.options().expires());
         row.string(letter.reason().isEmpty() ? null : letter.reason());
         row.number(record.reasonNumber());
-        row.number(letter.time());
+        row.number(record.deadLetter() == null ? record.options().due() : letter.time());
         row.number(letter.attempts());
         row.number(letter.size());
     }
@@ -77,9 +77,10 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         }
         String reason = Objects.requireNonNullElse(row.string(), "");
         long reasonNumber = row.number();
+        long time = row.number();
         DeadLetter letter = (flags & DEAD) == 0
                 ? null
-                : new DeadLetter(reason, reasonNumber, row.number(), (int) row.number(), (int) row.number());
+                : new DeadLetter(reason, reasonNumber, time, (int) row.number(), (int) row.number());
         long deadline = status == Status.BLOCKED ? blockedOnlyFrom : dueTime;
         return new DeliveryRecord(
                 status,
@@ -91,6 +92,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
                 letter,
                 orderingKey,
                 ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires)
+                        .withDue(letter == null ? time : 0)
                         .withDamage((options & DAMAGED) != 0),
                 LastError.of(
                         letter == null ? reasonNumber : 0,
