@@ -1,143 +1,247 @@
 package io.ngrid.camel;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.OutcomeUnknownException;
-import io.ngrid.api.Versioned;
+import io.ngrid.api.NotExecutedException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.CamelContext;
+import org.apache.camel.CamelContextAware;
+import org.apache.camel.Exchange;
+import org.apache.camel.Ordered;
 import org.apache.camel.spi.IdempotentRepository;
+import org.apache.camel.spi.UnitOfWork;
+import org.apache.camel.support.SynchronizationAdapter;
 import org.apache.camel.support.service.ServiceSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers message IDs in a map, for the routes of all nodes. An ID is a duplicate from {@link #add} until it is
- * removed or its time to live ends, whether or not it is confirmed. Stopping the repository keeps the IDs.
+ * Remembers message IDs in a map, for the routes of all nodes. An ID is a duplicate from the completion of its exchange
+ * until it is removed or its time to live ends. Stopping the repository keeps the IDs.
  *
- * <p>An eager consumer adds an ID before it processes the message. If its process dies then, the redelivered message
- * is dropped, and this repository logs a warning. A consumer that is not eager processes the message again.
+ * <p>An eager consumer or file endpoint <em>claims</em> an ID before it processes the message. A claim is a
+ * {@linkplain DistributedMap#hold held entry} with a lease of 10 seconds, so it ends with its process, and the redelivered
+ * message is then processed. Another copy waits for the outcome for up to a minute, and then fails. A file endpoint skips
+ * a claimed file until its next poll.
  *
- * <p>Do not use it in a transacted JMS route. A rollback does not remove the ID, so the redelivered message is dropped.
+ * <p>A transacted route is refused with a {@link ConfigurationException}, because Camel confirms an ID before the commit.
  *
  * <p>This class is thread-safe. Its methods block. Except for {@link #remove}, they throw an {@link NGridException} if
  * the cluster is unavailable.
  *
  * @since 1.10
  */
-public final class NGridIdempotentRepository extends ServiceSupport implements IdempotentRepository {
+public final class NGridIdempotentRepository extends ServiceSupport implements IdempotentRepository, CamelContextAware {
     private static final Logger LOG = LoggerFactory.getLogger(NGridIdempotentRepository.class);
     private static final String CONFIRMED = "confirmed";
     private static final Duration MAX_TTL = Duration.ofDays(366);
-    private static final int MAX_REMEMBERED = 10_000;
+
+    /** Outlasts the claim of a dead process, so that the message that was redelivered for it does not fail. */
+    private static final Duration MAX_WAIT = Claims.RESERVATION.multipliedBy(2);
+
+    private static final long MAX_PAUSE_MILLIS = 250;
 
     private final DistributedMap<String, String> ids;
-    private final Expiry expiry;
-
-    /** With a sequence, it identifies the call that has stored an ID. */
-    private final String mark = "added " + Long.toHexString(UUID.randomUUID().getLeastSignificantBits()) + "/";
-
-    private final AtomicLong sequence = new AtomicLong();
-
-    /** Keys that an outage may have left in the map, although their messages were not processed. */
-    private final Set<String> abandoned = boundedSet();
-
-    /** The values that were logged, because a file consumer tries the same ID at every poll. */
-    private final Set<String> reported = boundedSet();
+    private final Duration ttl;
+    private final Duration maxWait;
+    private final Claims claims;
+    private final TransactedRoutes transacted;
+    private volatile @Nullable CamelContext context;
 
     /**
      * Creates a repository. It does not contact the cluster.
      *
      * @param ids a map with the codec {@code string} for keys and values, which has no other use
-     * @param ttl how long an ID is remembered after it was added, at most 366 days
+     * @param ttl how long an ID is remembered after its exchange has completed, at most 366 days
      * @throws IllegalArgumentException if the time to live is out of range
      */
     public NGridIdempotentRepository(DistributedMap<String, String> ids, Duration ttl) {
+        this(ids, ttl, MAX_WAIT);
+    }
+
+    NGridIdempotentRepository(DistributedMap<String, String> ids, Duration ttl, Duration maxWait) {
         if (ttl.isNegative() || ttl.isZero() || ttl.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("the time to live " + ttl + " of the idempotent repository " + ids.name()
                     + " is not allowed: choose a positive time of at most 366 days");
         }
         this.ids = ids;
-        this.expiry = Expiry.after(ttl);
+        this.ttl = ttl;
+        this.maxWait = maxWait;
+        this.claims = new Claims(ids);
+        this.transacted = new TransactedRoutes(this, ids.name());
     }
 
     @Override
-    public boolean add(String id) {
-        String key = StoredKeys.of(id);
-        String value = mark + sequence.incrementAndGet();
-        // Even a refused insert is written to the log, and an eager file consumer adds each ID at every poll.
-        String existing = ids.get(key);
-        if (existing == null) {
-            existing = insert(key, value);
+    public synchronized void setCamelContext(CamelContext camel) {
+        context = camel;
+        if (!camel.getLifecycleStrategies().contains(transacted)) {
+            camel.addLifecycleStrategy(transacted);
         }
-        boolean wasAbandoned = abandoned.remove(key);
-        if (existing == null || existing.equals(value) || (wasAbandoned && existing.startsWith(mark))) {
-            return true;
-        }
-        if (!existing.equals(CONFIRMED) && reported.add(existing)) {
-            LOG.warn(
-                    "event=camel_unconfirmed_duplicate map={} key={}: the message counts as a duplicate, but its first"
-                            + " attempt is still running, has failed or has crashed. If it was not processed, remove"
-                            + " the key and send it again",
-                    ids.name(),
-                    inLog(key));
-        }
-        return false;
     }
 
-    /** The value is unique, so a second attempt finds out whether the first one has stored it. */
-    private @Nullable String insert(String key, String value) {
-        try {
-            return ids.putIfAbsent(key, value, expiry);
-        } catch (OutcomeUnknownException unknown) {
+    @Override
+    public @Nullable CamelContext getCamelContext() {
+        return context;
+    }
+
+    /**
+     * Stores an ID as completed. If the caller is the poll of an eager file endpoint, it only claims the ID.
+     *
+     * @param id the ID
+     * @return {@code false} if the ID is completed or claimed
+     */
+    @Override
+    public boolean add(String id) {
+        String key = StoredKeys.of(id);
+        // Even a refused insert is written to the log, and an eager file consumer adds each ID at every poll.
+        if (ids.get(key) != null) {
+            return false;
+        }
+        return FilePolls.isCaller()
+                ? claims.tryClaim(key, "") != null
+                : Claims.insert(ids, key, "added " + UUID.randomUUID(), Expiry.after(ttl));
+    }
+
+    /**
+     * Claims an ID for an exchange. If another exchange has claimed it, this method waits for the outcome.
+     *
+     * @param exchange the exchange
+     * @param id the ID
+     * @return {@code false} if the ID is completed
+     * @throws NotExecutedException if the other exchange has not ended within a minute, or the thread is interrupted
+     * @throws ConfigurationException if the exchange is transacted
+     */
+    @Override
+    public boolean add(Exchange exchange, String id) {
+        transacted.check(exchange);
+        String key = StoredKeys.of(id);
+        Claims.Claim own = claims.get(key);
+        if (own != null && own.exchange().equals(exchange.getExchangeId())) {
+            // An error handler is repeating the work, unless the exchange has come to this ID a second time.
+            return exchange.getMessage().getHeader(Exchange.REDELIVERED, false, Boolean.class);
+        }
+        long end = System.nanoTime() + maxWait.toNanos();
+        for (long pause = 5; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+            String value = ids.get(key);
+            if (Claims.isCompleted(value)) {
+                return false;
+            }
+            if (FilePolls.isCaller()) { // a read lock, which Camel may release after its exchange
+                return value == null && claims.tryClaim(key, "") != null;
+            }
+            Claims.Claim claim = value == null ? claims.tryClaim(key, exchange.getExchangeId()) : null;
+            if (claim != null) {
+                confirmUnlessRemoved(exchange, key, claim);
+                return true;
+            }
+            if (System.nanoTime() - end >= 0) {
+                throw stillClaimed(key, "for more than " + maxWait.toSeconds() + " s");
+            }
             try {
-                return ids.putIfAbsent(key, value, expiry);
-            } catch (NGridException e) {
-                abandoned.add(key);
-                unknown.addSuppressed(e);
-                throw unknown;
+                TimeUnit.MILLISECONDS.sleep(pause);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw stillClaimed(key, "when this thread was interrupted");
             }
         }
     }
 
+    private NotExecutedException stillClaimed(String key, String when) {
+        return new NotExecutedException("not executed: another exchange was processing the ID " + inLog(key)
+                + " of the idempotent repository " + ids.name() + " " + when + ". Deliver this copy again later");
+    }
+
+    /** With {@code removeOnFailure(false)}, Camel reports no outcome of a failed exchange, and expects its ID to stay. */
+    private void confirmUnlessRemoved(Exchange exchange, String key, Claims.Claim claim) {
+        UnitOfWork work = exchange.getUnitOfWork();
+        if (work == null) {
+            return;
+        }
+        work.addSynchronization(new SynchronizationAdapter() {
+            @Override
+            public void onDone(Exchange done) {
+                if (claim.equals(claims.get(key))) {
+                    complete(key, claim);
+                }
+            }
+
+            @Override
+            public int getOrder() {
+                return Ordered.LOWEST;
+            }
+        });
+    }
+
+    /**
+     * Returns whether an ID is completed or claimed.
+     *
+     * @param id the ID
+     * @return whether the map has the ID
+     */
     @Override
     public boolean contains(String id) {
         return ids.containsKey(StoredKeys.of(id));
     }
 
+    /**
+     * Returns whether an ID is completed. A consumer that is not eager drops the message in that case.
+     *
+     * @param exchange the exchange
+     * @param id the ID
+     * @return {@code false} if the ID is absent or only claimed
+     * @throws ConfigurationException if the exchange is transacted
+     */
+    @Override
+    public boolean contains(Exchange exchange, String id) {
+        transacted.check(exchange);
+        return Claims.isCompleted(ids.get(StoredKeys.of(id)));
+    }
+
     @Override
     public boolean confirm(String id) {
         String key = StoredKeys.of(id);
-        Versioned<String> seen = ids.getVersioned(key);
-        return seen.value() != null
-                && (CONFIRMED.equals(seen.value())
-                        || ids.replaceIfVersion(key, seen.version(), CONFIRMED, Expiry.KEEP));
+        Claims.Claim claim = claims.get(key);
+        if (claim != null) {
+            complete(key, claim);
+            return true;
+        }
+        return Claims.isCompleted(ids.get(key));
+    }
+
+    private void complete(String key, Claims.Claim claim) {
+        try {
+            ids.put(key, CONFIRMED, ttl);
+        } finally {
+            claims.release(key, claim);
+        }
     }
 
     /**
-     * Removes an ID. If the cluster is unavailable, it logs a warning instead of throwing, because the file consumer of
-     * Camel 4 would otherwise omit the rest of its cleanup, and never poll that file again.
+     * Removes a completed ID, or ends the claim of this repository. If the cluster is unavailable, it logs a warning
+     * instead of throwing, because the file consumer of Camel 4 would otherwise omit the rest of its cleanup, and never
+     * poll that file again.
      *
      * @param id the ID
-     * @return whether the ID is known to have been removed
+     * @return whether the claim has ended, or the ID is known to have been removed
      */
     @Override
     public boolean remove(String id) {
         String key = StoredKeys.of(id);
+        if (claims.release(key, claims.get(key))) {
+            return true;
+        }
         try {
-            return ids.remove(key) != null;
+            String value = ids.get(key);
+            return Claims.isCompleted(value) && ids.remove(key, value);
         } catch (NGridException e) {
-            abandoned.add(key);
             LOG.warn(
-                    "event=camel_id_not_removed map={} key={}: if the key is in the map, other nodes drop its message"
-                            + " as a duplicate",
+                    "event=camel_id_not_removed map={} key={}: if an exchange has completed with this ID, it stays a"
+                            + " duplicate",
                     ids.name(),
                     inLog(key),
                     e);
@@ -152,14 +256,5 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
 
     private static String inLog(String key) {
         return key.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
-    }
-
-    private static Set<String> boundedSet() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(new LinkedHashMap<>() {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-                return size() > MAX_REMEMBERED;
-            }
-        }));
     }
 }

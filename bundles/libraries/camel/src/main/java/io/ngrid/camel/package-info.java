@@ -7,7 +7,7 @@
  * @since 1.10
  */
 @Export
-@Version("1.10.0")
+@Version("1.12.0")
 @NullMarked
 package io.ngrid.camel;
 

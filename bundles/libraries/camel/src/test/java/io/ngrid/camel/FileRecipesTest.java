@@ -99,9 +99,9 @@ class FileRecipesTest {
         }
         CamelContext camel = start(recipe, cluster.node(1));
         await().until(() -> begun.get() == 2);
-        int stored = await().ignoreExceptionsInstanceOf(
+        long stored = await().ignoreExceptionsInstanceOf(
                         NGridException.class) // an election can exceed the short timeout
-                .until(ids(cluster.node(1))::size, size -> true);
+                .until(() -> completed(cluster.node(1)), size -> true);
         assertThat(stored)
                 .as("the IDs that another node would skip after a crash")
                 .isLessThanOrEqualTo(imported.size());
@@ -171,7 +171,7 @@ class FileRecipesTest {
         DistributedMap<String, String> ids = ids(node);
         if (recipe == Recipe.FILES_STAY) {
             camel.getRegistry().bind("imported", new NGridIdempotentRepository(ids, Duration.ofDays(7)));
-            String uri = Page.filesStay(camel, inbox);
+            String uri = Page.filesStay(inbox);
             RouteBuilder.addRoutes(
                     camel,
                     routes -> Site.Style.POLICY.from(routes, NAMESPACE, uri).process("import"));
@@ -203,6 +203,10 @@ class FileRecipesTest {
 
     private static DistributedMap<String, String> ids(NGridNode node) {
         return node.map("imported", Codecs.string(), Codecs.string());
+    }
+
+    private static long completed(NGridNode node) {
+        return ids(node).values().stream().filter(Claims::isCompleted).count();
     }
 
     private static NGridClusterService service(CamelContext camel) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
+import io.ngrid.api.HeldEntry;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeView;
@@ -23,10 +26,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
@@ -36,15 +43,16 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.IdempotentConsumerDefinition;
 import org.apache.camel.spi.IdempotentRepository;
+import org.apache.camel.support.DefaultExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 
 class IdempotentRepositoryTest {
     private static final Duration TTL = Duration.ofHours(1);
-    private static final String WARNING = "camel_unconfirmed_duplicate";
 
     private final TestNode grid = TestNode.start();
     private final DistributedMap<String, String> ids = grid.map("ids", Codecs.string(), Codecs.string());
@@ -79,7 +87,7 @@ class IdempotentRepositoryTest {
     }
 
     @Test
-    void anIdLastsItsTimeToLiveWhetherOrNotItIsConfirmed() {
+    void anAddedIdLastsItsTimeToLiveWhetherOrNotItIsConfirmed() {
         repository.start();
         repository.add("confirmed");
         repository.add("unconfirmed");
@@ -133,14 +141,11 @@ class IdempotentRepositoryTest {
         ProducerTemplate second = route(consumer -> consumer.eager(eager), this::record);
 
         assertThatThrownBy(() -> send(failing, "a")).hasRootCauseMessage("no bank");
-        String log = LogCapture.during(() -> {
-            send(first, "a");
-            send(second, "a");
-            send(second, "b");
-        });
+        send(first, "a");
+        send(second, "a");
+        send(second, "b");
 
         assertThat(processed).containsExactly("a", "b");
-        assertThat(log).doesNotContain(WARNING);
     }
 
     @Test
@@ -153,21 +158,165 @@ class IdempotentRepositoryTest {
         assertThat(processed).isEmpty();
     }
 
-    @Test
-    void anEagerConsumerReportsTheMessageOfACrashedOneOnce() throws Exception {
-        repository.add("a");
-        ProducerTemplate survivor = route(consumer -> consumer, this::record);
+    @ParameterizedTest
+    @ValueSource(strings = {"confirmed", "added 5f3a/1"})
+    void theIdsOfEarlierReleasesCountAsCompleted(String value) throws Exception {
+        ids.put("a", value);
 
-        try (LogCapture log = LogCapture.start()) {
-            send(survivor, "a");
-            send(survivor, "a");
-            assertThat(log.linesWith(WARNING)).singleElement().asString().contains("map=ids key=a:");
-        }
+        send(route(consumer -> consumer, this::record), "a");
+        send(route(consumer -> consumer.eager(false), this::record), "a");
+
         assertThat(processed).isEmpty();
+    }
 
-        ids.remove("a");
+    @Test
+    void theMessageOfACrashedConsumerIsProcessedWhenItsClaimHasEnded() throws Exception {
+        List<HeldEntry<String>> held = new CopyOnWriteArrayList<>();
+        assertThat(new NGridIdempotentRepository(dying(held), TTL).add(new DefaultExchange(context()), "a"))
+                .isTrue();
+        ProducerTemplate survivor = route(impatient(), consumer -> consumer, this::record);
+        assertThatThrownBy(() -> send(survivor, "a")).hasRootCauseInstanceOf(NotExecutedException.class);
+
+        held.forEach(HeldEntry::close);
+
         send(survivor, "a");
         assertThat(processed).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSecondCopyWaitsForTheOutcomeOfTheFirst(boolean firstFails) throws Exception {
+        AtomicInteger reads = new AtomicInteger();
+        DistributedMap<String, String> counted = observed((method, result) -> reads.incrementAndGet());
+        ProducerTemplate second =
+                route(new NGridIdempotentRepository(counted, TTL), consumer -> consumer, this::record);
+        CompletableFuture<CompletableFuture<Void>> copy = new CompletableFuture<>();
+        ProducerTemplate first = route(consumer -> consumer, exchange -> {
+            reads.set(0);
+            copy.complete(CompletableFuture.runAsync(() -> send(second, "a")));
+            await().until(() -> reads.get() > 2 || copy.join().isDone());
+            processed.add(copy.join().isDone() ? "the copy has not waited" : "first");
+            if (firstFails) {
+                fail(exchange);
+            }
+        });
+
+        first.send("direct:in", exchange -> exchange.getMessage().setBody("a"));
+
+        assertThat(copy.join()).succeedsWithin(Timeouts.HANG);
+        assertThat(processed).isEqualTo(firstFails ? List.of("first", "a") : List.of("first"));
+        assertThat(ids).containsExactly(Map.entry("a", "confirmed"));
+    }
+
+    @Test
+    void aCompletedIdLastsItsTimeToLive() throws Exception {
+        ProducerTemplate route = route(consumer -> consumer, this::record);
+        send(route, "a");
+        grid.advance(TTL.minusMinutes(1));
+        send(route, "a");
+        assertThat(processed).containsExactly("a");
+
+        grid.advance(Duration.ofMinutes(2));
+        send(route, "a");
+
+        assertThat(processed).containsExactly("a", "a");
+    }
+
+    @Test
+    void aFailedCopyDoesNotEndTheClaimOfAnotherConsumer() throws Exception {
+        repository.add(new DefaultExchange(context()), "a");
+        ProducerTemplate failing = route(consumer -> consumer.eager(false), IdempotentRepositoryTest::fail);
+
+        assertThatThrownBy(() -> send(failing, "a")).hasRootCauseMessage("no bank");
+
+        assertThat(repository.contains("a")).isTrue();
+    }
+
+    @Test
+    void anErrorHandlerCanRepeatTheWholeConsumer() throws Exception {
+        CamelContext camel = context();
+        AtomicInteger attempts = new AtomicInteger();
+        RouteBuilder.addRoutes(camel, routes -> {
+            routes.from("direct:in")
+                    .errorHandler(
+                            routes.defaultErrorHandler().maximumRedeliveries(1).redeliveryDelay(0))
+                    .to("direct:work");
+            routes.from("direct:work")
+                    .errorHandler(routes.noErrorHandler())
+                    .idempotentConsumer(routes.body(), repository)
+                    .process(exchange -> {
+                        if (attempts.incrementAndGet() == 1) {
+                            fail(exchange);
+                        }
+                        record(exchange);
+                    });
+        });
+        camel.start();
+
+        send(camel.createProducerTemplate(), "a");
+
+        assertThat(processed).containsExactly("a");
+    }
+
+    @Test
+    void aTransactedRouteDoesNotStart() throws Exception {
+        CamelContext camel = context();
+        RouteBuilder.addRoutes(
+                camel,
+                routes -> routes.from("jms:queue:orders?transacted=true&lazyCreateTransactionManager=false")
+                        .filter(routes.body().isNotNull())
+                        .idempotentConsumer(routes.body(), repository)
+                        .process(this::record));
+        camel.getRegistry().bind("unused", new JmsPoolConnectionFactory());
+
+        assertThatThrownBy(camel::start)
+                .rootCause()
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("CLIENT_ACKNOWLEDGE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anExchangeFromAnotherTransactedRouteFails(boolean eager) throws Exception {
+        ProducerTemplate route = route(consumer -> consumer.eager(eager), this::record);
+        Exchange exchange = route.getCamelContext()
+                .getEndpoint("jms:queue:orders?transacted=true")
+                .createExchange();
+        exchange.getMessage().setBody("a");
+
+        assertThat(route.send("direct:in", exchange).getException()).isInstanceOf(ConfigurationException.class);
+
+        assertThat(processed).isEmpty();
+        assertThat(ids).isEmpty();
+    }
+
+    /** In Camel 4, the endpoint adds the IDs of all files of a poll before it processes the first. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "idempotentRepository=#imported",
+                "idempotentRepository=#imported&readLock=idempotent&idempotent=false"
+            })
+    void onlyTheImportedFilesOutlastTheirProcess(String options, @TempDir Path directory) throws Exception {
+        for (String name : List.of("a", "b", "c")) {
+            Files.writeString(directory.resolve(name), name);
+        }
+        List<HeldEntry<String>> held = new CopyOnWriteArrayList<>();
+        CompletableFuture<Integer> survivors = new CompletableFuture<>();
+
+        pollFiles(
+                context(),
+                "file:" + directory + "?noop=true&" + options,
+                new NGridIdempotentRepository(dying(held), TTL),
+                exchange -> {
+                    record(exchange);
+                    if (processed.size() == 2) {
+                        held.forEach(HeldEntry::close);
+                        survivors.complete(ids.size());
+                    }
+                });
+
+        assertThat(survivors).succeedsWithin(Timeouts.HANG).isEqualTo(1);
     }
 
     @Test
@@ -202,11 +351,10 @@ class IdempotentRepositoryTest {
         Files.writeString(inbox.resolve("payment.txt"), "100");
         try (TestCluster cluster =
                         new TestCluster(directory, 1, NGridNodes::start).start().awaitReady();
-                CamelContext camel = new DefaultCamelContext();
-                LogCapture log = LogCapture.start()) {
+                CamelContext camel = new DefaultCamelContext()) {
             NGridNode node = cluster.node(1);
             String uri = asInTheManual
-                    ? Page.filesStay(camel, inbox)
+                    ? Page.filesStay(inbox)
                     : "file:" + inbox + "?noop=true&idempotentRepository=#imported";
             var store = new NGridIdempotentRepository(node.map("ids", Codecs.string(), Codecs.string()), TTL);
             AtomicInteger idlePolls = pollFiles(camel, uri, store, this::record);
@@ -218,7 +366,6 @@ class IdempotentRepositoryTest {
                 await().until(() -> idlePolls.get() > end);
                 return lastIndex(node) == before;
             });
-            assertThat(log.text()).doesNotContain(WARNING);
         }
         assertThat(processed).containsExactly("100");
     }
@@ -231,7 +378,7 @@ class IdempotentRepositoryTest {
         AtomicInteger attempts = new AtomicInteger();
         CamelContext camel = context();
 
-        pollFiles(camel, Page.filesStay(camel, directory), faulty(faults), exchange -> {
+        pollFiles(camel, Page.filesStay(directory), faulty(faults), exchange -> {
             if (attempts.incrementAndGet() == 1) {
                 faults.add(Fault.NO_QUORUM);
                 fail(exchange);
@@ -251,37 +398,69 @@ class IdempotentRepositoryTest {
     }
 
     @Test
-    void anAddThatAnOutageInterruptsFailsAndCanBeRepeated() {
-        IdempotentRepository faulty = faulty(Fault.UNKNOWN_AND_APPLIED, Fault.NO_QUORUM);
+    void aClaimThatAnOutageInterruptsFailsItsExchangeAndExpires() throws Exception {
+        ProducerTemplate route =
+                route(faulty(Fault.UNKNOWN_AND_APPLIED, Fault.NO_QUORUM), consumer -> consumer, this::record);
+        assertThatThrownBy(() -> send(route, "a")).hasRootCauseInstanceOf(OutcomeUnknownException.class);
 
-        assertThatThrownBy(() -> faulty.add("a")).isInstanceOf(OutcomeUnknownException.class);
+        grid.advance(Claims.RESERVATION.plusSeconds(1));
 
-        assertThat(LogCapture.during(() -> repository.add("a"))).contains(WARNING);
-        assertThat(faulty.add("a")).isTrue();
-        assertThat(faulty.add("a")).isFalse();
+        send(route, "a");
+        assertThat(processed).containsExactly("a");
     }
 
     @Test
-    void anIdThatCouldNotBeRemovedCanBeAddedAgain() {
+    void aRemovalDuringAnOutageDoesNotThrow() {
         IdempotentRepository faulty = faulty(Fault.NONE, Fault.NO_QUORUM);
         faulty.add("a");
 
         String log = LogCapture.during(() -> assertThat(faulty.remove("a")).isFalse());
 
         assertThat(log).contains("camel_id_not_removed map=ids key=a:");
-        assertThat(faulty.add("a")).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anOutageFailsTheExchange(boolean eager) throws Exception {
-        ProducerTemplate route = route(faulty(Fault.NO_QUORUM), consumer -> consumer.eager(eager), this::record);
+        AtomicBoolean outage = new AtomicBoolean(true);
+        DistributedMap<String, String> unreadable = observed((method, result) -> {
+            if (method.equals("get") && outage.getAndSet(false)) {
+                throw new NoQuorumException("no quorum");
+            }
+        });
+        ProducerTemplate route =
+                route(new NGridIdempotentRepository(unreadable, TTL), consumer -> consumer.eager(eager), this::record);
 
         assertThatThrownBy(() -> send(route, "a")).hasRootCauseInstanceOf(NoQuorumException.class);
         assertThat(processed).isEmpty();
 
         send(route, "a");
         assertThat(processed).containsExactly("a");
+    }
+
+    private IdempotentRepository impatient() {
+        return new NGridIdempotentRepository(ids, TTL, Duration.ZERO);
+    }
+
+    /** The map of a process that will die. Closing the collected entries has the effect that the end of their lease would have. */
+    @SuppressWarnings("unchecked")
+    private DistributedMap<String, String> dying(List<HeldEntry<String>> held) {
+        return observed((method, result) -> {
+            if (method.equals("hold")) {
+                held.add((HeldEntry<String>) result);
+            }
+        });
+    }
+
+    /** The real map, which passes the name and the result of each call to an observer. */
+    @SuppressWarnings("unchecked")
+    private DistributedMap<String, String> observed(BiConsumer<String, Object> observer) {
+        return (DistributedMap<String, String>) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DistributedMap.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(ids, arguments);
+                    observer.accept(method.getName(), result);
+                    return result;
+                });
     }
 
     private enum Fault {

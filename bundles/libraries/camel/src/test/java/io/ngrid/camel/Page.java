@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
-import org.apache.camel.CamelContext;
 
 /** A page of the manual about Camel. Its examples are compiled against the Camel on which the test runs. */
 enum Page {
@@ -25,10 +24,9 @@ enum Page {
         this.path = path;
     }
 
-    /** The endpoint that leaves its files in the directory, without the option that the page excludes for Camel 3. */
-    static String filesStay(CamelContext camel, Path inbox) throws IOException {
-        String uri = JAVA.block("file:inbox?noop=true").replace("file:inbox", "file:" + inbox);
-        return camel.getVersion().startsWith("3.") ? uri.replace("&idempotentEager=false", "") : uri;
+    /** The endpoint that leaves its files in the directory. */
+    static String filesStay(Path inbox) throws IOException {
+        return JAVA.block("file:inbox?noop=true").replace("file:inbox", "file:" + inbox);
     }
 
     /** The first code block that contains a text. */

@@ -6,6 +6,7 @@ import io.ngrid.camel.NGridIdempotentRepository;
 import io.ngrid.itests.camel.SharedNode;
 import java.time.Duration;
 import java.util.UUID;
+import org.apache.camel.Exchange;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.support.service.ServiceSupport;
 
@@ -49,6 +50,16 @@ public class MemoryIdempotentRepository extends ServiceSupport implements Idempo
     @Override
     public boolean confirm(String key) {
         return ngrid.confirm(key);
+    }
+
+    @Override
+    public boolean add(Exchange exchange, String key) {
+        return ngrid.add(exchange, key);
+    }
+
+    @Override
+    public boolean contains(Exchange exchange, String key) {
+        return ngrid.contains(exchange, key);
     }
 
     @Override
