@@ -80,8 +80,8 @@ public final class HeaderFilter {
      * assigned later, or if the node does not know the subscription yet. It knows one that it has just subscribed, and
      * all others after {@link NGridNode#catchUp}.
      *
-     * <p>A text that is not a valid JMS selector causes a warning in the log. It excludes only the publications that
-     * list it in {@link OfferOptions#withUnmatchedSelectors}.
+     * <p>This method does not parse the text. The call that subscribes or declares the queue throws
+     * {@link ConfigurationException} if it is not a valid JMS selector.
      *
      * @param text 1 to {@value #MAX_SELECTOR} characters
      * @return the filter

@@ -1,6 +1,7 @@
 package io.ngrid.felix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.testkit.SubscriberBundle;
@@ -66,8 +67,8 @@ class TopicsIT {
                     .isEmpty();
             assertThat((Collection<?>) container.service("(ngrid.queue=normal)"))
                     .hasSize(1);
-            assertThat((Collection<?>) container.service("(ngrid.queue=invalid)"))
-                    .hasSize(1);
+            Collection<?> invalid = (Collection<?>) container.service("(ngrid.queue=invalid)");
+            assertThatThrownBy(invalid::size).hasMessageContaining("invalid filter");
         }
     }
 

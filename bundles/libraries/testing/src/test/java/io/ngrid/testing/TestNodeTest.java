@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -117,21 +118,18 @@ class TestNodeTest {
     }
 
     @Test
-    void evaluatesSelectorsAndWarnsOfInvalidOnes() {
+    void evaluatesSelectorsAndRefusesInvalidOnes() {
         DistributedTopic<String> sales = grid.topic("sales", Codecs.string());
         DistributedQueue<String> large = sales.subscribe("large", HeaderFilter.selector("amount > 100"));
-        DistributedQueue<String> mistyped;
-        try (LogCapture log = LogCapture.start()) {
-            mistyped = sales.subscribe("mistyped", HeaderFilter.selector("amount >> 100"));
-            assertThat(log.text()).containsOnlyOnce("event=selector_invalid queue=sales.mistyped");
-        }
+        assertThatThrownBy(() -> sales.subscribe("mistyped", HeaderFilter.selector("amount >> 100")))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("subscription sales.mistyped has an invalid filter");
         grid.restart();
 
         sales.publish("small", OfferOptions.NONE.withHeader("amount", "50"));
         sales.publish("large", OfferOptions.NONE.withHeader("amount", "150"));
 
         assertThat(large).containsExactly("large");
-        assertThat(mistyped).containsExactly("small", "large");
     }
 
     @Test

@@ -140,13 +140,14 @@ class GatewayApiTest {
     }
 
     @Test
-    void publicationSkipsExactlyTheForeignSelectorsThatItLists() {
+    void publicationSkipsExactlyTheSelectorsThatItLists() {
         DistributedTopic<String> topic = node.topic("selected", Codecs.string());
-        String red = "color IN ('red', \"a,b\")\n".repeat(200).substring(0, HeaderFilter.MAX_SELECTOR);
+        String red = "color IS NULL\n OR color IN ('red', 'a,b')";
+        String blue = "color IS NULL OR color = 'blue'";
         DistributedQueue<String> reds = topic.subscribe("red", HeaderFilter.selector(red));
         DistributedQueue<String> all = topic.subscribe("all", HeaderFilter.ALL);
-        try (TemporaryQueue<String> blues = topic.subscribeTemporarily(HeaderFilter.selector("#blue"), 1_000)) {
-            topic.publish("red", OfferOptions.NONE.withUnmatchedSelectors(List.of("#blue", "all")));
+        try (TemporaryQueue<String> blues = topic.subscribeTemporarily(HeaderFilter.selector(blue), 1_000)) {
+            topic.publish("red", OfferOptions.NONE.withUnmatchedSelectors(List.of(blue, "all")));
             node.atomically(topic.publishing("blue", OfferOptions.NONE.withUnmatchedSelectors(List.of(red))));
             topic.publish("unknown");
 

@@ -1,10 +1,12 @@
 package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -18,14 +20,19 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -188,32 +195,80 @@ class SelectorsTest {
     }
 
     @Test
-    void payloadThatMayBeAnAmqpMessageIsNotExcludedByItsHeaders() {
+    void payloadThatIsAnAmqpMessageIsExcludedUnlessItIsMalformed() {
         DistributedTopic<byte[]> topic = node.topic(TopicSettings.of("whole", "ngrid.amqp"), Codecs.bytes());
         topic.publish(new byte[0]);
         DeliverySettings source = DeliverySettings.UNSET.withTopic("whole").withFilter(EUROPE);
         QueueSettings europe = QueueSettings.of("whole.europe", "ngrid.amqp");
         node.createQueue(europe.with(source));
         byte[] message = {0, 0x53, 0x77, 0x40};
+        byte[] malformed = {0, 0x53, 0x77};
+        byte[] fromEurope = HexFormat.of().parseHex("005374c10d02a106726567696f6ea1026575");
 
         topic.publish(message, US);
+        topic.publish(message, EU);
+        topic.publish(fromEurope, US);
+        topic.publish(malformed, US);
         topic.publish(new byte[] {'x'}, US);
 
-        assertThat(node.queue(europe, Codecs.bytes()).pollBatch(2)).containsExactly(message);
+        assertThat(node.queue(europe, Codecs.bytes()).pollBatch(9)).containsExactly(message, fromEurope, malformed);
     }
 
     @Test
-    void noLocalAndInvalidSelectorsExcludeNothing() {
+    void everyWayToSetAnInvalidSelectorIsRefused() {
+        DistributedTopic<String> topic = topic("strict");
+        DistributedQueue<String> europe = topic.subscribe("europe", EUROPE);
+        HeaderFilter invalid = HeaderFilter.selector("region != 'us'");
+        DeliverySettings source = DeliverySettings.UNSET.withTopic("strict").withFilter(invalid);
+        QueueSettings declared = QueueSettings.of("strict.new", "string").with(source);
+
+        assertThat(List.<ThrowingCallable>of(
+                        () -> topic.subscribe("new", invalid),
+                        () -> topic.subscribe("europe", invalid),
+                        () -> topic.subscribeTemporarily(invalid, 1_000),
+                        () -> node.queue(declared, Codecs.string()),
+                        () -> node.createQueue(declared),
+                        () -> node.changeQueue(
+                                QueueSettings.of(europe.name(), "string").with(source))))
+                .allSatisfy(call -> assertThatThrownBy(call)
+                        .isInstanceOf(ConfigurationException.class)
+                        .hasMessageContainingAll("invalid filter", "region != 'us'"));
+
+        node.catchUp();
+        assertThat(node.queueSettings("strict.new")).isEmpty();
+        topic.publish("us", US);
+        assertThat(europe).isEmpty();
+    }
+
+    @Test
+    void storedInvalidSelectorStopsNeitherPublishersNorItsConsumers(@TempDir Path directory) throws IOException {
+        Path export = Files.writeString(directory.resolve("old.jsonl"), """
+                {"topic":"old","codec":"string"}
+                {"queue":"old.invalid","codec":"string","topic":"old","filter":"selector(region == 'eu')"}
+                """);
+        ((NodeView) node).importLines(export, false, line -> {});
+        node.catchUp();
+        QueueSettings stored = node.queueSettings("old.invalid").orElseThrow();
+
+        topic("old").publish("us", US);
+        node.changeQueue(stored.withCapacity(5));
+
+        assertThat(node.queue(stored.withCapacity(5), Codecs.string())).containsExactly("us");
+        DistributedQueue<String> corrected = topic("old").subscribe("invalid", EUROPE);
+        topic("old").publish("excluded", US);
+        assertThat(corrected).containsExactly("us");
+    }
+
+    @Test
+    void noLocalExcludesNothing() {
         DistributedTopic<String> topic = topic("lenient");
         String noLocal = "/* noLocal " + new UUID(1, 2) + " */";
-        DistributedQueue<String> invalid = topic.subscribe("invalid", HeaderFilter.selector("region == 'eu'"));
         DistributedQueue<String> foreign = topic.subscribe("foreign", HeaderFilter.selector(noLocal));
         DistributedQueue<String> europe = topic.subscribe("europe", HeaderFilter.selector(noLocal + " region = 'eu'"));
 
         topic.publish("us", US);
         topic.publish("eu", EU);
 
-        assertThat(invalid).containsExactly("us", "eu");
         assertThat(foreign).containsExactly("us", "eu");
         assertThat(europe).containsExactly("eu");
     }

@@ -2,16 +2,17 @@ package io.ngrid.spi.selector;
 
 import io.ngrid.api.Names;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An application's element before it is published, with the values that an AMQP consumer will see at its first delivery. It must agree with
  * the server's conversion of stored elements, which {@code PublicationTest} checks.
  *
- * @param mayBeMessage whether the payload may be an AMQP message, whose own fields and properties are not known here
+ * @param message the payload, if that is an AMQP message. Headers replace its standard fields, but not its application properties
  */
 public record Publication(
-        Map<String, String> headers, @Nullable String orderingKey, int priority, boolean mayBeMessage)
+        Map<String, String> headers, @Nullable String orderingKey, int priority, MessageContent message)
         implements Selectable {
     /** The codec whose elements are whole AMQP messages. */
     public static final String MESSAGE_CODEC = "ngrid.amqp";
@@ -25,25 +26,25 @@ public record Publication(
         return switch (name) {
             // Otherwise the ID contains the element's sequence in the subscription.
             case "JMSMessageID" ->
-                header == null ? Condition.UNDETERMINED : MessageIds.messageId(MessageIds.parse(header));
+                header == null
+                        ? Objects.requireNonNullElse(message.get(name), Condition.UNDETERMINED)
+                        : MessageIds.messageId(MessageIds.parse(header));
             case "JMSCorrelationID" ->
-                header == null ? unlessInMessage(null) : MessageIds.correlationId(MessageIds.parse(header));
-            case "JMSType" -> header == null ? unlessInMessage(null) : header;
-            case "JMSReplyTo" -> header == null ? unlessInMessage(null) : replyAddress(header);
-            case "JMSXGroupID" -> orderingKey == null ? unlessInMessage(null) : orderingKey;
+                header == null ? message.get(name) : MessageIds.correlationId(MessageIds.parse(header));
+            case "JMSType" -> header == null ? message.get(name) : header;
+            case "JMSReplyTo" -> header == null ? message.get(name) : replyAddress(header);
+            case "JMSXGroupID" -> orderingKey == null ? message.get(name) : orderingKey;
             case "JMSPriority" -> Integer.valueOf(priority);
             case "JMSDeliveryMode" -> "PERSISTENT";
             case "JMSExpiration" -> Long.valueOf(0);
             case "JMSRedelivered" -> Boolean.FALSE;
             case "JMSXDeliveryCount" -> Long.valueOf(1);
-            case "JMSTimestamp", "JMSDeliveryTime" -> unlessInMessage(0L);
-            case "JMSDestination", "JMSXGroupSeq", "JMSXUserID" -> unlessInMessage(null);
-            default -> unlessInMessage(header);
+            case "JMSTimestamp", "JMSDeliveryTime", "JMSDestination", "JMSXGroupSeq", "JMSXUserID" -> message.get(name);
+            default -> {
+                Object own = message.get(name);
+                yield own == null ? header : own;
+            }
         };
-    }
-
-    private @Nullable Object unlessInMessage(@Nullable Object value) {
-        return mayBeMessage ? Condition.UNDETERMINED : value;
     }
 
     /** Only the server decodes the escapes in a name. */

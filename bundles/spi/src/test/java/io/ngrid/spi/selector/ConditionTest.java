@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What publishers need. The AMQP server's {@code SelectorTest} covers the syntax, with typed messages. */
 class ConditionTest {
     private static final Publication US =
-            new Publication(Map.of("region", "us", "text", "a".repeat(100_000)), null, 4, false);
+            new Publication(Map.of("region", "us", "text", "a".repeat(100_000)), null, 4, MessageContent.NONE);
 
     @ParameterizedTest
     @ValueSource(

@@ -25,7 +25,7 @@ final class Selectors {
         return selector.isAll() ? NONE : selector.text();
     }
 
-    /** Returns the selector of a queue. One that an operator has mistyped excludes nothing, so that no message is lost. */
+    /** Returns the selector of a queue. An invalid one, which an earlier release may have stored, excludes nothing, so that no message is lost. */
     Selector of(QueueSettings queue) {
         String text = Catalog.selector(queue).orElse(NONE);
         return text.equals(NONE) ? Selector.ALL : parsed.get(text, () -> parse(queue.name(), text));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Attachment.Gap;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.selector.Cursor;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -2,6 +2,7 @@ package io.ngrid.amqp.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ngrid.spi.selector.Cursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;

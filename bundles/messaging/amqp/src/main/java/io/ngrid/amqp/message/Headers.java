@@ -2,6 +2,7 @@ package io.ngrid.amqp.message;
 
 import io.ngrid.api.Names;
 import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.selector.Cursor;
 import io.ngrid.spi.selector.MessageIds;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

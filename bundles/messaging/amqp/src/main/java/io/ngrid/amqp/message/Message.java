@@ -3,6 +3,7 @@ package io.ngrid.amqp.message;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.spi.Digests;
+import io.ngrid.spi.selector.Cursor;
 import io.ngrid.spi.selector.MessageIds;
 import io.ngrid.spi.selector.Selectable;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** An encoded AMQP message whose structure has been checked. Its body is never decoded. Immutable, and usable on any thread. */
 public final class Message implements Selectable {
     /** The maximum depth of lists, maps, arrays and described values within a section. */
-    public static final int MAX_NESTING = 100;
+    public static final int MAX_NESTING = Cursor.MAX_NESTING;
 
     static final String REPLY_TO_TYPE = "x-opt-jms-reply-to";
     static final String DELIVERY_TIME = "x-opt-delivery-time";

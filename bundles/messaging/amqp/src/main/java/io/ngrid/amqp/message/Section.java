@@ -1,5 +1,6 @@
 package io.ngrid.amqp.message;
 
+import io.ngrid.spi.selector.Cursor;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 

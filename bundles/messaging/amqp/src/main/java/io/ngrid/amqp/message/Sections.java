@@ -1,5 +1,6 @@
 package io.ngrid.amqp.message;
 
+import io.ngrid.spi.selector.Cursor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

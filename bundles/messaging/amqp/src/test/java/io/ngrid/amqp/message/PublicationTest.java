@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.spi.selector.Condition;
+import io.ngrid.spi.selector.MessageContent;
 import io.ngrid.spi.selector.Publication;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.qpid.proton.amqp.Binary;
 import org.apache.qpid.proton.amqp.UnsignedInteger;
+import org.apache.qpid.proton.amqp.messaging.AmqpValue;
 import org.apache.qpid.proton.amqp.messaging.ApplicationProperties;
 import org.junit.jupiter.api.Test;
 
@@ -55,10 +57,10 @@ class PublicationTest {
 
     /** The value that a publisher has for the ID, which contains the sequence. */
     private static final Object UNDETERMINED =
-            published(OfferOptions.NONE, false).property("JMSMessageID");
+            published(OfferOptions.NONE, MessageContent.NONE).property("JMSMessageID");
 
-    private static Publication published(OfferOptions options, boolean mayBeMessage) {
-        return new Publication(options.headers(), options.orderingKey().orElse(null), options.priority(), mayBeMessage);
+    private static Publication published(OfferOptions options, MessageContent message) {
+        return new Publication(options.headers(), options.orderingKey().orElse(null), options.priority(), message);
     }
 
     private static List<OfferOptions> options() {
@@ -76,7 +78,7 @@ class PublicationTest {
     @Test
     void hasTheValuesOfTheDeliveredMessage() {
         for (OfferOptions options : options()) {
-            Publication publication = published(options, false);
+            Publication publication = published(options, MessageContent.NONE);
             Message delivered = Samples.offered(options);
             assertThat(publication.isUntyped()).isEqualTo(delivered.isUntyped());
             for (String name : NAMES) {
@@ -91,7 +93,7 @@ class PublicationTest {
     }
 
     @Test
-    void neverContradictsAMessageInThePayload() {
+    void hasTheValuesOfAMessageInThePayload() {
         byte[] payload = Samples.encode(
                 Samples.fields(fields -> {
                     fields.setMessageId("id");
@@ -106,15 +108,48 @@ class PublicationTest {
                     fields.setUserId(new Binary(new byte[] {'u'}));
                 }),
                 new ApplicationProperties(Map.of("region", "eu")));
+        MessageContent content = MessageContent.of(payload, 0, payload.length);
         for (OfferOptions options : options()) {
-            Message delivered =
-                    Samples.stored(new Messages.Element(payload, options), Messages.AMQP, 0, false, Samples.NOW);
+            Message delivered = delivered(payload, options);
             for (String name : NAMES) {
-                assertThat(published(options, true).property(name))
+                boolean unknown = name.equals("JMSReplyTo")
+                        && "orders_x2F_eu".equals(options.headers().get(name));
+                assertThat(published(options, content).property(name))
                         .as("%s with %s", name, options.headers())
-                        .isIn(UNDETERMINED, delivered.property(name));
+                        .isEqualTo(unknown ? UNDETERMINED : delivered.property(name));
             }
         }
+    }
+
+    @Test
+    void neverContradictsADamagedMessageOrAPropertyThatTheServerChanges() {
+        Map<String, Object> properties =
+                Map.of("region", "eu", "AMQ_SCHEDULED_DELAY", 5, Messages.MISSED, 1, Messages.DEDUPLICATION_KEY, "k");
+        byte[] intact = Samples.encode(
+                Samples.fields(fields -> fields.setSubject("type")),
+                new ApplicationProperties(properties),
+                new AmqpValue("text"));
+        List<String> names = new ArrayList<>(NAMES);
+        names.addAll(properties.keySet());
+        names.add(Messages.INHERITED_KEY);
+        OfferOptions options = OfferOptions.NONE.withHeader("region", "us");
+        for (int position = 0; position < intact.length; position++) {
+            for (int change : new int[] {0, 1, 2, 3, 5, 0x10, -1, -2}) {
+                byte[] payload = intact.clone();
+                payload[position] = (byte) (payload[position] + change);
+                Publication publication = published(options, MessageContent.of(payload, 0, payload.length));
+                Message delivered = delivered(payload, options);
+                for (String name : names) {
+                    assertThat(publication.property(name))
+                            .as("%s after adding %d to byte %d", name, change, position)
+                            .isIn(UNDETERMINED, delivered.property(name));
+                }
+            }
+        }
+    }
+
+    private static Message delivered(byte[] payload, OfferOptions options) {
+        return Samples.stored(new Messages.Element(payload, options), Messages.AMQP, 0, false, Samples.NOW);
     }
 
     @Test
@@ -138,7 +173,7 @@ class PublicationTest {
                     Condition condition = Condition.parse(text);
                     boolean delivered = condition.matches(Samples.offered(options));
                     if (delivered || !text.contains("JMSMessageID")) {
-                        assertThat(condition.matches(published(options, false)))
+                        assertThat(condition.matches(published(options, MessageContent.NONE)))
                                 .as(text)
                                 .isEqualTo(delivered);
                     }

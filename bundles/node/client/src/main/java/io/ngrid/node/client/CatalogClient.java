@@ -121,6 +121,7 @@ public final class CatalogClient {
     /** Proposes a definition or deletion, and waits for its result. */
     public void define(Action action) {
         Failures.requireLevel(client, client.level(), action.level(), "this operation");
+        client.selectors().check(action);
         GridClient.WriteResult response = ClusterCalls.write(client, withRecordedClasses(action), timeoutNanos);
         if (!(response.result() instanceof Result.MapCreated)) {
             Failures.expect(Result.Done.class, response);

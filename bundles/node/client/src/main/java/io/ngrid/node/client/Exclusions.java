@@ -11,6 +11,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.selector.MessageContent;
 import io.ngrid.spi.selector.Publication;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,9 +28,6 @@ import java.util.UUID;
  */
 final class Exclusions {
     private static final int DIGEST_BYTES = 16;
-
-    /** The first byte of every section of an AMQP message. */
-    private static final byte SECTION_START = 0;
 
     private final PublicationSelectors selectors;
     private final GridState state;
@@ -104,13 +102,17 @@ final class Exclusions {
         Envelope envelope = Envelope.of(body);
         Slice attachment = envelope.attachment();
         // The server has evaluated the typed message, of which the headers are only a part, as text.
-        if (attachment != null && hasAt(attachment, 0, Publication.MESSAGE_ATTACHMENT)) {
+        if (attachment != null
+                && attachment.length() > 0
+                && attachment.data()[attachment.from()] == Publication.MESSAGE_ATTACHMENT) {
             return offer;
         }
-        boolean mayBeMessage = hasAt(body, envelope.payloadOffset(), SECTION_START)
-                && subscriptions.values().iterator().next().codec().equals(Publication.MESSAGE_CODEC);
+        MessageContent message =
+                subscriptions.values().iterator().next().codec().equals(Publication.MESSAGE_CODEC)
+                        ? MessageContent.of(body.data(), body.from() + envelope.payloadOffset(), body.to())
+                        : MessageContent.NONE;
         Publication publication =
-                new Publication(envelope.headers(), envelope.orderingKey(), envelope.priority(), mayBeMessage);
+                new Publication(envelope.headers(), envelope.orderingKey(), envelope.priority(), message);
         Set<UUID> unmatched = new LinkedHashSet<>(offer.unmatched());
         subscriptions.forEach((digest, queue) -> {
             if (room >= DIGEST_BYTES
@@ -123,10 +125,6 @@ final class Exclusions {
         });
         return new QueueAction.OfferWith(
                 offer.queue(), body, offer.dedupKey(), offer.delayNanos(), offer.duplicateOmitted(), unmatched);
-    }
-
-    private static boolean hasAt(Slice bytes, int offset, byte value) {
-        return offset < bytes.length() && bytes.data()[bytes.from() + offset] == value;
     }
 
     private Map<UUID, QueueSettings> selective(String target) {

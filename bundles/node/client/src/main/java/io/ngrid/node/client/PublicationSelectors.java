@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.OverloadedException;
@@ -7,6 +8,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.selector.Condition;
 import io.ngrid.spi.selector.SelectorCache;
 import java.util.Objects;
@@ -49,7 +51,7 @@ public final class PublicationSelectors {
                 : new Exclusions(this, state).addTo(action);
     }
 
-    /** Other gateways may have their own syntax, so an invalid selector is no error. It excludes nothing, so that no element is lost. */
+    /** An earlier release or a restore may have stored an invalid selector. It excludes nothing, so that it neither stops publishers nor loses elements. */
     Condition condition(QueueSettings queue) {
         String text = Objects.requireNonNull(selector(queue));
         return parsed.get(text, () -> {
@@ -65,11 +67,30 @@ public final class PublicationSelectors {
         });
     }
 
-    /** Logs a warning if an action defines a queue with an invalid selector. */
-    void check(Action definition) {
+    /**
+     * Refuses a definition with an invalid selector. One that the queue already has only causes a warning, so that the queue can still be opened and changed.
+     *
+     * @throws ConfigurationException if the selector is invalid and new
+     */
+    public void check(Action definition) {
         QueueSettings queue = withSelector(definition);
-        if (queue != null) {
+        if (queue == null) {
+            return;
+        }
+        String text = Objects.requireNonNull(selector(queue));
+        GridState state = client.state();
+        QueueState stored = state == null ? null : state.queue(queue.name());
+        if (stored != null && text.equals(selector(stored.settings()))) {
             var unused = condition(queue);
+            return;
+        }
+        try {
+            var unused = Condition.parseFilter(text); // the cache also has the stored invalid selectors
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException(
+                    "subscription " + queue.name() + " has an invalid filter. " + e.getMessage()
+                            + " Correct it; a selector has the JMS syntax, which compares with = and <>",
+                    e);
         }
     }
 
@@ -85,7 +106,6 @@ public final class PublicationSelectors {
         if (withSelector(definition) == null) {
             return;
         }
-        check(definition);
         executed(definition);
         try {
             catchUp(timeoutNanos, timeoutNanos);

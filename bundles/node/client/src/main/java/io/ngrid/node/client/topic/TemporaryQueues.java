@@ -93,6 +93,7 @@ public final class TemporaryQueues implements AutoCloseable {
                     .withCapacity(remote ? Integer.MAX_VALUE : TemporaryQueue.CAPACITY)
                     .withFullPolicy(deliveries.topic() == null ? FullPolicy.REJECT : FullPolicy.DROP_OLDEST);
             Action creation = new CatalogAction.CreateTemporary(settings, LEASE_NANOS);
+            client.selectors().check(creation);
             write(Result.Done.class, creation);
             OwnedQueue<E> queue = own(opened, codec, false); // renews the lease during the wait
             client.selectors().awaitKnown(creation, timeoutNanos);

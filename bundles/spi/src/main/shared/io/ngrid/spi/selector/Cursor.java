@@ -1,4 +1,4 @@
-package io.ngrid.amqp.message;
+package io.ngrid.spi.selector;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,11 +14,15 @@ import org.jspecify.annotations.Nullable;
  * Reads the AMQP type system in place. Unlike a decoder, it allocates nothing for what it skips, and never allocates by a declared size. Every
  * method throws {@link IllegalArgumentException} for malformed input.
  */
-final class Cursor {
+public final class Cursor {
     /** The result of {@link #scalar} for a list, map, array, decimal or described value. */
-    static final Object OTHER = new Object();
+    public static final Object OTHER = new Object();
 
-    static final int NULL = 0x40;
+    /** The format code of null. */
+    public static final int NULL = 0x40;
+
+    /** The maximum depth of lists, maps, arrays and described values within a section. */
+    public static final int MAX_NESTING = 100;
 
     private static final int DESCRIBED = 0;
     private static final int EMPTY_LIST = 0x45;
@@ -36,46 +40,51 @@ final class Cursor {
     private int position;
     private int limit;
 
-    Cursor(byte[] bytes, int from, int to) {
+    /** Reads a range of an array. */
+    public Cursor(byte[] bytes, int from, int to) {
         this.bytes = bytes;
         this.position = from;
         this.limit = to;
     }
 
-    int position() {
+    /** The index of the next byte in the array. */
+    public int position() {
         return position;
     }
 
-    boolean hasMore() {
+    /** Whether the range has further bytes. */
+    public boolean hasMore() {
         return position < limit;
     }
 
     /** The format code of the next value. */
-    int peek() {
+    public int peek() {
         require(1);
         return bytes[position] & 0xff;
     }
 
-    static boolean isList(int code) {
+    /** Whether the code is that of a list. */
+    public static boolean isList(int code) {
         return code == EMPTY_LIST || code == 0xc0 || code == 0xd0;
     }
 
-    static boolean isMap(int code) {
+    /** Whether the code is that of a map. */
+    public static boolean isMap(int code) {
         return code == 0xc1 || code == 0xd1;
     }
 
-    static boolean isBinary(int code) {
+    /** Whether the code is that of a binary. */
+    public static boolean isBinary(int code) {
         return code == 0xa0 || code == 0xb0;
     }
 
     /** Whether the code is that of a string or a symbol. */
-    static boolean isText(int code) {
+    public static boolean isText(int code) {
         return code == 0xa1 || code == 0xb1 || code == 0xa3 || code == 0xb3;
     }
 
     /** Reads the start of a described value. */
-    @Nullable
-    Object descriptor() {
+    public @Nullable Object descriptor() {
         if (unsigned(1) != DESCRIBED) {
             throw malformed("a section has no descriptor");
         }
@@ -83,7 +92,7 @@ final class Cursor {
     }
 
     /** Reads the start of a list, a map or null, and returns the number of values that follow. */
-    int enter() {
+    public int enter() {
         int code = (int) unsigned(1);
         if (code == NULL || code == EMPTY_LIST) {
             return 0;
@@ -93,14 +102,14 @@ final class Cursor {
     }
 
     /** Skips a binary, string or symbol, and returns the length of its content, which ends at the new position. */
-    int content() {
+    public int content() {
         int length = length((int) unsigned(1));
         position += length;
         return length;
     }
 
     /** Reads a value without decoding it. */
-    byte[] encoded() {
+    public byte[] encoded() {
         int start = position;
         skip();
         return Arrays.copyOfRange(bytes, start, position);
@@ -110,8 +119,7 @@ final class Cursor {
      * Reads a value as a Boolean, Integer, Long, BigInteger (only an ulong), Float, Double, String, Instant, UUID or byte array, or as
      * {@link #OTHER}.
      */
-    @Nullable
-    Object scalar() {
+    public @Nullable Object scalar() {
         int code = peek();
         if (isText(code) || isBinary(code)) {
             int length = content();
@@ -153,7 +161,7 @@ final class Cursor {
     }
 
     /** Skips a value, and checks its structure. */
-    void skip() {
+    public void skip() {
         skip(0);
     }
 
@@ -222,8 +230,8 @@ final class Cursor {
     }
 
     private int deeper(int depth) {
-        if (depth == Message.MAX_NESTING) {
-            throw malformed("values are nested more than " + Message.MAX_NESTING + " levels deep");
+        if (depth == MAX_NESTING) {
+            throw malformed("values are nested more than " + MAX_NESTING + " levels deep");
         }
         return depth + 1;
     }
@@ -262,7 +270,8 @@ final class Cursor {
         }
     }
 
-    IllegalArgumentException malformed(String problem) {
+    /** Returns the exception for a problem at the current position. */
+    public IllegalArgumentException malformed(String problem) {
         return new IllegalArgumentException(problem + ", at byte " + position);
     }
 }
