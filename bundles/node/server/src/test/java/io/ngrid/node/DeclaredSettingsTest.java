@@ -1,5 +1,6 @@
 package io.ngrid.node;
 
+import io.ngrid.api.consumer.BundleAware;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -233,6 +234,23 @@ class DeclaredSettingsTest {
             }
             restart();
         }
+    }
+
+    @Test
+    void editWithAnInvalidSelectorIsRefused() {
+        DistributedTopic<String> news = node().topic("news", TEXT);
+        news.subscribe("some", EU);
+        restart();
+        HeaderFilter invalid = HeaderFilter.selector("region == 'us'");
+        QueueSettings edited = QueueSettings.of("news.some", "string").with(DeliverySettings.UNSET.withFilter(invalid));
+
+        assertThatThrownBy(() -> node().topic("news", TEXT).subscribe("some", invalid))
+                .isInstanceOf(ConfigurationException.class);
+        var unused = ((BundleAware) node()).declare(edited, List.of("filter"), "file", "a.cfg");
+
+        await().untilAsserted(() ->
+                assertThat(differences()).singleElement().asString().contains("a.cfg is refused", "invalid filter"));
+        assertThat(stored("news.some").deliveries().filter()).isEqualTo(EU);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.node.command.Action;
@@ -145,6 +146,12 @@ final class ActiveDeclaration {
     }
 
     private CompletableFuture<Boolean> write(Action action, Response accepted) {
+        try {
+            client.selectors().check(action);
+        } catch (ConfigurationException e) {
+            refuse(action, accepted, String.valueOf(e.getMessage()));
+            return CompletableFuture.completedFuture(false);
+        }
         return client.write(action, timeoutNanos).thenApply(written -> {
             if (written.result() instanceof Result.Failed failed) {
                 if (failed.reason() != Result.Reason.UNKNOWN_NAME) { // otherwise it waits for its object
@@ -152,9 +159,7 @@ final class ActiveDeclaration {
                 }
                 return false;
             }
-            if (object instanceof DeclaredObject.OfQueue queue) {
-                client.selectors().executed(new CatalogAction.CreateQueue(queue.settings()));
-            }
+            client.selectors().executed(action);
             long index = accepted.index();
             if (written.result() instanceof Result.Declared declared) {
                 index = declared.index();

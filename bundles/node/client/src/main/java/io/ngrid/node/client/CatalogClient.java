@@ -50,6 +50,7 @@ public final class CatalogClient {
     }
 
     private void subscribe(QueueSettings requested, boolean isCommand) {
+        client.selectors().check(new CatalogAction.CreateQueue(requested));
         QueueSettings existing = settings(requested.name());
         if (existing == null) {
             try {

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridException;
@@ -144,6 +145,8 @@ public final class PublicationSelectors {
             queue = create.settings();
         } else if (action instanceof CatalogAction.CreateSubscription create) {
             queue = create.settings();
+        } else if (action instanceof DeclarationAction.DeclareQueue declare) {
+            queue = declare.settings();
         } else if (action instanceof CatalogAction.CreateTemporary create) {
             queue = create.settings();
         }
