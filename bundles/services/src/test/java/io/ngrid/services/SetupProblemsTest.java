@@ -184,13 +184,13 @@ class SetupProblemsTest {
     @Test
     void aDifferenceEndsWithItsFile() {
         declare(QueueSettings.of("o", "string"));
-        Runnable retraction = declare(QueueSettings.of("o", "string").withCapacity(5));
+        Runnable retraction = declare(QueueSettings.of("o", "bytes"));
         assertThat(lasting())
                 .singleElement()
                 .asString()
                 .startsWith(ContainerProblem.Kind.FILE_DIFFERS + " o.cfg differs")
-                .contains("capacity = 5 (cluster: ")
-                .endsWith("ngrid:queue-set --capacity 5 o");
+                .contains("codec = bytes (cluster: string)")
+                .endsWith("ngrid:queue-set --codec bytes o");
         retraction.run();
         assertThat(lasting()).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import java.util.Objects;
 import static io.ngrid.services.QueueListenersTest.fake;
 import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -440,27 +441,52 @@ class TopicListenersTest {
     }
 
     @Test
-    void listenerWarnsWhenItSubscribesItsQueueAgain() {
+    void listenerDoesNotSubscribeAUsedQueueAgain() throws Exception {
         startWithTopic();
-        new Probe(Map.of("ngrid.subscription", "billing"));
-        assertThat(log.text()).doesNotContain("again");
+        Probe probe = new Probe(Map.of("ngrid.subscription", "billing"));
+        topic().publish("first");
+        assertThat(probe.events.take()).isEqualTo("first");
 
         node.changeQueue(QueueSettings.of("orders.billing", "string"));
 
-        await().atMost(Timeouts.HANG)
-                .untilAsserted(() -> assertThat(log.text())
-                        .containsPattern("WARN.*Probe of bundle.*has subscribed queue orders.billing .* again"));
-        assertThat(topic().subscriptions()).hasSize(1);
+        awaitRefusal("Probe of bundle", "ngrid:queue-set --topic orders orders.billing");
+        assertThat(topic().subscriptions()).isEmpty();
+        node.changeQueue(subscription("orders.billing", "string"));
+        awaitNoRefusal();
     }
 
     @Test
-    void warnsOfARepeatedTopicNameButNotOfAFirstFilter() {
+    void filterOfAListenerIsADeclaration() {
+        startWithTopic();
+        Probe probe = new Probe(Map.of("ngrid.subscription", "billing", "ngrid.filter", "region=eu"));
+        probe.set("ngrid.filter", "region=us");
+        assertThat(filter()).isEqualTo("region=us");
+        probe.set("ngrid.filter", "region=eu");
+        assertThat(filter()).as("after a rollback").isEqualTo("region=eu");
+        probe.unregister();
+
+        new Probe(Map.of("ngrid.subscription", "billing")).unregister();
+        assertThat(filter()).as("after the deletion of the property").isEqualTo("all");
+
+        new Probe(Map.of("ngrid.subscription", "billing", "ngrid.filter", "region=eu", "service.pid", "old"));
+        assertThat(filter()).as("after the start of an old instance").isEqualTo("all");
+    }
+
+    private String filter() {
+        node.catchUp();
+        HeaderFilter filter =
+                node.queueSettings("orders.billing").orElseThrow().deliveries().filter();
+        return Objects.requireNonNullElse(filter, HeaderFilter.ALL).toString();
+    }
+
+    @Test
+    void warnsOfARepeatedTopicName() {
         startWithTopic();
         node.createQueue(subscription("orders.orders.billing", "string"));
 
         new Probe(Map.of("ngrid.subscription", "orders.billing", "ngrid.filter", "region=eu"));
 
-        assertThat(log.text()).contains("ngrid.subscription = billing").doesNotContain("has replaced it");
+        assertThat(log.text()).contains("ngrid.subscription = billing");
     }
 
     @Test
@@ -504,10 +530,10 @@ class TopicListenersTest {
         grid.bindNode((NGridNode) behind, Map.of());
 
         assertThat(probe.events.take()).isEqualTo("first");
+        await().atMost(Timeouts.HANG)
+                .until(() -> node.queueSettings("orders.late").orElseThrow().capacity() == 50);
         assertThat(log.text().lines().filter(line -> line.contains("orders.late") && line.contains("WARN")))
-                .singleElement()
-                .asString()
-                .contains("late.cfg differs from the cluster's settings");
+                .isEmpty();
         assertThat(((NodeView) node).events()).allMatch(event -> event.succeeded());
     }
 

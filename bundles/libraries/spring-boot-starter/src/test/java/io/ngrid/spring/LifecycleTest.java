@@ -1,5 +1,7 @@
 package io.ngrid.spring;
 
+import io.ngrid.spi.settings.Setting;
+import io.ngrid.spi.settings.Settings;
 import static io.ngrid.spring.Applications.TEST_NODE;
 import static io.ngrid.spring.Applications.await;
 import static io.ngrid.spring.Applications.run;
@@ -265,20 +267,25 @@ class LifecycleTest {
     }
 
     @Test
-    void aValueThatTheClusterDoesNotHaveIsReportedUntilItIsApplied() {
+    void editedPropertiesApplyAndRepeatedOnesDoNot(@TempDir Path directory) {
+        String node = "ngrid.port=0\nngrid.data.directory=" + directory;
         QueueSettings mail = QueueSettings.of("mail", "string");
-        try (TestNode own = TestNode.start()) {
-            own.node()
-                    .queue(mail.with(mail.deliveries().withOption("delivery.rate", "5/1s")), Codecs.string())
-                    .add("first");
-            try (var context = run(workerOn(own), "ngrid.queue.mail.delivery.rate=1/1s", WORKER)) {
-                GridLifecycle lifecycle = context.getBean(GridLifecycle.class);
-                await().until(() -> lifecycle.check().summary().equals("refused, see the log: ngrid.queue.mail"));
+        QueueSettings slow = mail.with(mail.deliveries().withOption("delivery.rate", "1/1s"));
 
-                own.node().changeQueue(mail.with(mail.deliveries().withOption("delivery.rate", "1/1s")));
+        var unused = mailAfterStart(node, "ngrid.queue.mail.delivery.rate=5/1s\nngrid.queue.mail.capacity=9");
+        assertThat(mailAfterStart(node, "ngrid.queue.mail.delivery.rate=1/1s")).isEqualTo(slow);
+        try (var context = run(beans -> {}, node, "ngrid.queue.mail.delivery.rate=1/1s")) {
+            context.getBean(NGridNode.class).changeQueue(mail);
+        }
 
-                await().until(() -> lifecycle.check().summary().equals("in effect"));
-            }
+        assertThat(mailAfterStart(node, "ngrid.queue.mail.delivery.rate=1/1s")).isEqualTo(mail);
+    }
+
+    private static QueueSettings mailAfterStart(String node, String properties) {
+        try (var context = run(beans -> {}, node, properties)) {
+            assertThat(context.getBean("mail", DistributedQueue.class).size()).isZero();
+            context.getBean(NGridNode.class).catchUp();
+            return context.getBean(NGridNode.class).queueSettings("mail").orElseThrow();
         }
     }
 
