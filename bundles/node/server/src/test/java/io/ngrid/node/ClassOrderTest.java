@@ -21,11 +21,12 @@ class ClassOrderTest {
     record Charge(long cents) {}
 
     @Test
-    void otherNodesRejectReorderedClassesButAcceptRenamedOnes(@TempDir Path directory) {
+    void otherNodesRejectOtherClassesButAcceptDeclaredRenames(@TempDir Path directory) {
         ClassLoader loader = getClass().getClassLoader();
         Codec<Object> right = Codecs.kryo(loader, Debit.class, Credit.class);
         Codec<Object> swapped = Codecs.kryo(loader, Credit.class, Debit.class);
-        Codec<Object> renamed = Codecs.kryo(loader, Charge.class, Credit.class);
+        Codec<Object> other = Codecs.kryo(loader, Charge.class, Credit.class);
+        Codec<Object> renamed = Codecs.withClassNames(other, right.registeredClassNames());
         try (TestCluster nodes = new TestCluster(directory, 3, NGridNodes::start).start()) {
             for (int round = 0; round < 9; round++) {
                 String name = "bookings-" + round;
@@ -34,6 +35,7 @@ class ClassOrderTest {
 
                 writer.queue(name, right).offer(new Debit(5));
                 assertThatThrownBy(reader.queue(name, swapped)::poll).isInstanceOf(ConfigurationException.class);
+                assertThatThrownBy(reader.queue(name, other)::poll).isInstanceOf(ConfigurationException.class);
                 writer.map(name, right, right).put(new Debit(1), new Debit(5));
                 assertThat(reader.map(name, renamed, renamed).get(new Charge(1)))
                         .isEqualTo(new Charge(5));
