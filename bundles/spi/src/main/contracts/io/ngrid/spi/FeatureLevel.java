@@ -202,6 +202,12 @@ public final class FeatureLevel {
     /** A subscription's {@code element.ttl} counts from the time at which a delayed publication is due. */
     public static final int TTL_FROM_DUE_TIME = 15;
 
+    /** A scheduled backup records where its node ran, so that a copy of the cluster leaves it alone. */
+    public static final int BACKUP_SITES = 15;
+
+    /** A map records that entries were loaded into it, so that a listener's plain index may be of another cluster. */
+    public static final int LOADED_MAPS = 15;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 15;
 

@@ -31,6 +31,7 @@ import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
+import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -95,7 +96,8 @@ final class NodeParts implements ScheduledBackups.Host {
         this.client = new EventLoopClient(config.nodeId(), engine, System::nanoTime, leaseClock, callbacks);
         this.backups = new Backups(config, engine, client, storage, this::reports);
         this.definitions = new CatalogClient(client, timeoutNanos);
-        this.leases = new ClusterLeases(client, timeoutNanos, this::clusterId, this::canServe);
+        this.leases =
+                new ClusterLeases(client, timeoutNanos, () -> currentStatus().clusterId(), this::canServe);
         this.held = new HeldEntries(
                 "ngrid-" + config.nodeId() + "-held-entries", () -> leases, System::nanoTime, callbacks);
         this.clients = new BundleClients(client, callbacks, held, timeoutNanos);
@@ -146,8 +148,13 @@ final class NodeParts implements ScheduledBackups.Host {
     }
 
     @Override
-    public String clusterId() {
-        return Objects.requireNonNull(engine.status()).clusterId();
+    public NodeStatus currentStatus() {
+        return Objects.requireNonNull(engine.status());
+    }
+
+    @Override
+    public int featureLevel() {
+        return client.level();
     }
 
     @Override

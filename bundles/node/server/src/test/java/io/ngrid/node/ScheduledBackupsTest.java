@@ -181,6 +181,30 @@ class ScheduledBackupsTest {
     }
 
     @Test
+    void copiedClusterNeitherCountsNorDeletesTheBackupsOfTheOriginal() throws IOException {
+        cluster.with(config -> config.option("backup.keep", "1"));
+        startAndAwaitFirstBackup();
+        cluster.stop(1);
+        Path original = directory.resolve("node-1");
+        Path copy = directory.resolve("copy");
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(original.relativize(file)));
+            }
+        }
+
+        cluster.start(1, config -> config.dataDirectory(copy));
+        awaitBackupAt(2, "02:30");
+        awaitBackupAt(3, "02:30");
+        eventually().untilAsserted(() -> assertThat(names()).containsExactly(name(1, "12:00"), name(3, "02:30")));
+
+        now = at(3, "09:00");
+        cluster.start(1, config -> config.dataDirectory(original));
+        awaitBackupAt(3, "09:00");
+        eventually().untilAsserted(() -> assertThat(names()).containsExactly(name(3, "02:30"), name(3, "09:00")));
+    }
+
+    @Test
     void backupThatFailsItsVerificationReplacesNothingAndIsRepeated() throws IOException {
         cluster.with(config -> config.option("backup.keep", "1"));
         startAndAwaitFirstBackup();

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,8 +54,11 @@ final class BackupDirectory {
     private final String cluster;
     private final String suffix;
     private final Pattern names;
+    private final Predicate<Path> isOwn;
 
-    BackupDirectory(StorageFactory storage, Path root, String cluster) {
+    /** @param isOwn excludes the backups of a copy of the cluster, which has the same ID */
+    BackupDirectory(StorageFactory storage, Path root, String cluster, Predicate<Path> isOwn) {
+        this.isOwn = isOwn;
         this.storage = storage;
         this.root = root;
         this.cluster = cluster;
@@ -68,7 +72,7 @@ final class BackupDirectory {
     }
 
     private Stream<Entry> entries(Stream<Path> paths) {
-        return paths.filter(path -> takenMillis(path) >= 0)
+        return paths.filter(path -> takenMillis(path) >= 0 && isOwn.test(path))
                 .flatMap(path -> storage.backupLabel(path).stream()
                         .filter(label -> label.cluster().toString().equals(cluster))
                         .map(label ->
@@ -99,12 +103,20 @@ final class BackupDirectory {
         }
     }
 
-    /** Adds a backup, which gets its name only after its verification. The writer receives a path that does not exist. */
-    Entry add(long nowMillis, Consumer<Path> writer) throws IOException {
+    /**
+     * Adds a backup, which gets its name only after its verification.
+     *
+     * @param site null to record none
+     * @param writer receives a path that does not exist
+     */
+    Entry add(long nowMillis, @Nullable BackupSite site, Consumer<Path> writer) throws IOException {
         Path path = root.resolve(PREFIX + TIME.format(Instant.ofEpochMilli(nowMillis)) + suffix);
         Path partial = path.resolveSibling(name(path) + PARTIAL);
         writer.accept(partial);
         try {
+            if (site != null) {
+                site.write(partial);
+            }
             verify(partial);
             Files.move(partial, path);
         } finally {

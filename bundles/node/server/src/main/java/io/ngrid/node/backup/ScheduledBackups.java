@@ -10,11 +10,13 @@ import io.ngrid.node.backup.BackupDirectory.Entry;
 import io.ngrid.node.schedule.CronFields;
 import io.ngrid.node.schedule.Occurrences;
 import io.ngrid.node.settings.NodeSettings;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.LockView;
+import io.ngrid.spi.view.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -46,8 +48,11 @@ public final class ScheduledBackups implements AutoCloseable {
 
     /** The node's side. All methods are thread-safe. */
     public interface Host {
-        /** Empty until the node has joined a cluster. */
-        String clusterId();
+        /** Its cluster ID is empty until the node has joined a cluster. */
+        NodeStatus currentStatus();
+
+        /** The feature level that the node has applied. */
+        int featureLevel();
 
         boolean canServe();
 
@@ -67,6 +72,7 @@ public final class ScheduledBackups implements AutoCloseable {
     private final Occurrences occurrences;
     private final Path root;
     private final int keep;
+    private final BackupSite site;
     private final Backups backups;
     private final StorageFactory storage;
     private final InstantSource clock;
@@ -97,6 +103,7 @@ public final class ScheduledBackups implements AutoCloseable {
                 .toAbsolutePath()
                 .normalize();
         this.keep = Math.toIntExact(requireNonNull(NodeSettings.BACKUP_KEEP.in(config)));
+        this.site = BackupSite.of(config);
         this.backups = backups;
         this.storage = storage;
         this.clock = clock;
@@ -135,7 +142,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
     private void tick() {
         long now = clock.millis();
-        String current = host.clusterId();
+        String current = host.currentStatus().clusterId();
         if (!current.equals(cluster)) { // a node that has never been used can join another cluster
             cluster = current;
             newest = null;
@@ -147,7 +154,7 @@ public final class ScheduledBackups implements AutoCloseable {
             return;
         }
         try {
-            if (takeIfDue(new BackupDirectory(storage, root, cluster))) {
+            if (takeIfDue(new BackupDirectory(storage, root, cluster, this::isOwn))) {
                 pause(now);
             }
         } catch (IOException | RuntimeException e) {
@@ -161,6 +168,10 @@ public final class ScheduledBackups implements AutoCloseable {
             pause(now);
         }
         publish();
+    }
+
+    private boolean isOwn(Path backup) {
+        return site.owns(backup, host.currentStatus().peers());
     }
 
     /** Counts from the start of the attempt, so that an occurrence during a long backup is not skipped. */
@@ -212,7 +223,10 @@ public final class ScheduledBackups implements AutoCloseable {
         } catch (IOException e) { // must not prevent the backup
             undeleted = e;
         }
-        Entry added = directory.add(clock.millis(), backups::writeUnattended);
+        Entry added = directory.add(
+                clock.millis(),
+                host.featureLevel() >= FeatureLevel.BACKUP_SITES ? site : null,
+                backups::writeUnattended);
         failure = null;
         damaged.clear();
         try {
