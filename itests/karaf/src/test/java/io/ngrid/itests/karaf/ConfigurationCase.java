@@ -120,7 +120,8 @@ public class ConfigurationCase extends KarafTestSupport {
     @Test
     public void reportsDirectoryThatCannotBeCreated() throws Exception {
         // below a regular file, so even root cannot create it
-        Path below = Files.createTempFile("ngrid", "file").resolve("data");
+        Path below = Files.createTempFile(Path.of(System.getProperty("karaf.base")), "ngrid", "file")
+                .resolve("data");
         assertRefused(
                 Map.of("data.directory", below.toString()),
                 "data.directory = " + below + " cannot be used: ",

@@ -58,7 +58,8 @@ final class OtherNode implements AutoCloseable {
     }
 
     private static Path emptyDirectory() throws IOException {
-        return Files.createTempDirectory("ngrid");
+        // Karaf's temporary directory is below karaf.data, where a new node refuses to start.
+        return Files.createTempDirectory(Path.of(System.getProperty("karaf.base")), "ngrid");
     }
 
     private static <T> T service(BundleContext context, Class<T> type) {

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.NGridNode;
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.demo.NodeProbe;
+import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSContext;
@@ -58,6 +60,13 @@ class DistributionIT {
     void cleanKeepsTheDataOnceTheAdviceWasFollowed() throws IOException {
         karaf = karafs.unpacked();
         karaf.edit("io.ngrid.node.cfg", Map.of("data.directory", "${karaf.data}/ngrid"));
+        // A new node refuses that directory, so a plain one leaves its data there.
+        try (NGridNode earlier = NGridNodes.start(Timeouts.config()
+                .port(0)
+                .dataDirectory(karaf.base().resolve("data/ngrid"))
+                .build())) {
+            await().atMost(LONG).until(earlier::canServe);
+        }
         List<String> image = Image.files(karaf.base());
         script("start");
         awaitShell("ngrid:queue-offer default kept", "offered");

@@ -67,7 +67,7 @@ final class RememberedIdentity {
     private final Predicate<Path> isTemporary;
     private final StorageFactory storage;
 
-    /** @param isTemporary selects the data directories that may vanish */
+    /** @param isTemporary selects the data directories that {@code bin/karaf clean} deletes */
     RememberedIdentity(Path file, Path defaultDirectory, Predicate<Path> isTemporary, StorageFactory storage) {
         this.isTemporary = isTemporary;
         this.file = file;
@@ -97,7 +97,8 @@ final class RememberedIdentity {
     /**
      * Checks settings before a node starts with them.
      *
-     * @throws ConfigurationException if they have lost a key of the identity, or if the data of a single node has vanished
+     * @throws ConfigurationException if they have lost a key of the identity, if the data of a single node has vanished, or if a new node
+     *     would put its data where {@code bin/karaf clean} deletes it
      */
     void check(ConfigFile source, NGridConfig config) {
         check(source, config, isAlone(config));
@@ -131,6 +132,11 @@ final class RememberedIdentity {
     /** Only reads the directory, so that the refusal repeats until the volume is mounted there. */
     private void checkData(Properties known, NGridConfig config, boolean needsData) {
         Path directory = config.dataDirectory();
+        if (isTemporary.test(directory) && !DataDirectory.holdsData(directory)) {
+            throw new ConfigurationException("data.directory = " + directory
+                    + " is not allowed, because bin/karaf clean deletes it, and it holds no data now. Choose a directory"
+                    + " outside ${karaf.data}, such as ${karaf.base}/ngrid");
+        }
         boolean damaged = known.isEmpty() && Files.exists(file);
         if (DataDirectory.holdsData(directory) || !needsData) {
             if (damaged) {
@@ -143,7 +149,7 @@ final class RememberedIdentity {
             return;
         }
         String previous = damaged ? "an unknown cluster" : "cluster " + known.getProperty(CLUSTER_ID);
-        if (isTemporary.test(directory) || isMoved(known, config)) {
+        if (isMoved(known, config)) {
             LOG.warn(
                     "{} holds no data, so the node starts a new cluster in place of {}. If its disk is not mounted, stop the node now",
                     Printable.of(directory),

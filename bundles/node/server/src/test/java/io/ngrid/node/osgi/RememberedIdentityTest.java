@@ -140,14 +140,27 @@ class RememberedIdentityTest {
     }
 
     @Test
-    void dataBelowKarafsDataDirectoryMayVanish() throws IOException {
+    void aNewNodeRefusesADirectoryThatCleanDeletes() {
+        for (String more : List.of("", "\npeers = " + peers)) {
+            assertThatThrownBy(() -> check("data.directory = " + base + "/data/ngrid" + more))
+                    .isInstanceOf(ConfigurationException.class)
+                    .hasMessageContainingAll(base + "/data/ngrid", "bin/karaf clean", "${karaf.base}/ngrid");
+        }
+        assertThat(base.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void existingDataBelowKarafsDataDirectoryOpensUntilItIsCleaned() throws IOException {
         String text = "data.directory = " + base + "/data/ngrid";
+        try (NGridNode earlierRelease = NGridNodes.start(config(text))) {
+            await().until(earlierRelease::canServe);
+        }
         run(text, true);
+
         Files.move(base.resolve("data"), base.resolve("cleaned"));
 
-        run(text, true);
-
-        assertThat(base.resolve("data/ngrid/group-0")).isDirectory();
+        assertThatThrownBy(() -> check(text)).hasMessageContaining("bin/karaf clean");
+        run("data.directory = " + base + "/volume", true);
     }
 
     @Test
