@@ -225,10 +225,10 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     /**
      * Adds a listener that resumes after the given index. If the index is 0, the listener first receives all entries.
      * If the index is ahead of the cluster, or from before an offline restore or a forced recovery, it first receives
-     * {@link MapListener#onClear} and then all entries.
+     * {@link MapListener#onClear} and then all entries. So it does at every such call if an online restore or an import
+     * has written to the map at feature level 15 or later, because the index may then be one of the source.
      *
-     * <p>Prefer {@link #addListener(MapListener, MapPosition)}, which also detects an unrelated cluster that has passed
-     * the index, such as a new one into which a backup was loaded online.
+     * <p>Prefer {@link #addListener(MapListener, MapPosition)}, which identifies its cluster.
      *
      * @param listener the listener
      * @param afterIndex an earlier result of {@link MapSubscription#index}

@@ -1,6 +1,5 @@
 package io.ngrid.node;
 
-import io.ngrid.api.consumer.BundleAware;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +18,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.finding.FindingType;

@@ -7,6 +7,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.MapEvent;
 import io.ngrid.api.MapEventListener;
+import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.view.NodeView;
@@ -22,10 +23,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A map listener that resumes at a plain index after a restore, an import or a forced recovery [L3]. */
 @Tag("slow")
@@ -107,7 +111,7 @@ class ListenerAfterRestoreTest {
     }
 
     @Test
-    void anOnlineRestoreAndAnImportAreOrdinaryChanges() throws IOException {
+    void anOnlineRestoreAndAnImportAreOrdinaryChangesAfterAPosition() throws IOException {
         nodes = new TestCluster(directory, 1, NGridNodes::start).start();
         prices(1).put("bolt", "0");
         Path backup = backUp();
@@ -121,12 +125,43 @@ class ListenerAfterRestoreTest {
         for (Runnable load : loads) {
             prices(1).put("nut", "7");
             prices(1).remove("bolt");
-            long before = index(1);
+            MapPosition before = position(1);
             prices(1).remove("nut");
             load.run();
             assertThat(resume(1, before)).containsExactly("nut=null", "bolt=0");
-            assertThat(resume(1, index(1))).isEmpty();
+            assertThat(resume(1, position(1))).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoadIntoAnotherClusterResetsAnIndexThatThisClusterHasPassed(boolean empty) {
+        nodes = new TestCluster(directory, 1, NGridNodes::start);
+        startAlone(directory.resolve("source"));
+        prices(1).put("bolt", "0");
+        if (empty) {
+            prices(1).clear();
+        }
+        Path backup = backUp();
+        DistributedMap<String, String> source = prices(1);
+        for (int price = 1; price <= 50; price++) {
+            source.put("bolt", String.valueOf(price));
+        }
+        long foreign = index(1);
+
+        startAlone(directory.resolve("target"));
+        await().atMost(Timeouts.HANG).until(nodes.node(1)::canServe);
+        view(1).restore(backup, Selection.ALL, false, line -> {});
+        DistributedMap<String, String> target = prices(1);
+        while (target.getVersioned("nut").version() <= foreign) {
+            target.put("nut", "7");
+        }
+
+        List<String> reset = empty ? List.of("clear 0", "nut=7") : List.of("clear 0", "bolt=0", "nut=7");
+        assertThat(resume(1, foreign)).isEqualTo(reset);
+        startAlone(directory.resolve("target"));
+        assertThat(resume(1, foreign)).as("after a restart").isEqualTo(reset);
+        assertThat(receive(0, listener -> prices(1).addListener(listener))).isEmpty();
     }
 
     private void startAlone(Path data) {
@@ -156,15 +191,27 @@ class ListenerAfterRestoreTest {
 
     /** The index that a listener which is up to date would store. */
     private long index(int number) {
+        return position(number).index();
+    }
+
+    private MapPosition position(int number) {
         DistributedMap<String, String> prices = prices(number);
         nodes.node(number).catchUp();
         try (MapSubscription subscription = prices.addListener((key, value, index) -> {})) {
-            return subscription.index();
+            return subscription.position();
         }
     }
 
-    /** What a listener receives until it has caught up. */
     private List<String> resume(int number, long after) {
+        return receive(after, listener -> prices(number).addListener(listener, after));
+    }
+
+    private List<String> resume(int number, MapPosition after) {
+        return receive(after.index(), listener -> prices(number).addListener(listener, after));
+    }
+
+    /** What a listener receives until it has caught up. */
+    private List<String> receive(long after, Function<MapEventListener<String, String>, MapSubscription> add) {
         List<String> heard = new CopyOnWriteArrayList<>();
         CompletableFuture<Long> caughtUp = new CompletableFuture<>();
         MapEventListener<String, String> listener = new MapEventListener<>() {
@@ -183,7 +230,7 @@ class ListenerAfterRestoreTest {
                 caughtUp.complete(index);
             }
         };
-        try (MapSubscription subscription = prices(number).addListener(listener, after)) {
+        try (MapSubscription subscription = add.apply(listener)) {
             assertThat(caughtUp).succeedsWithin(Timeouts.HANG);
             assertThat(subscription.index()).isGreaterThanOrEqualTo(after);
         }

@@ -4,7 +4,6 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.node.command.Action;
-import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;

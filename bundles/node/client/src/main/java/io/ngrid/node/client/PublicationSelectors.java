@@ -1,6 +1,5 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridException;
@@ -8,6 +7,7 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.selector.Condition;

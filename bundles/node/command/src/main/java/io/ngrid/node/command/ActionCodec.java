@@ -161,7 +161,8 @@ public final class ActionCodec {
             case CREATE_MAP_WITH_TTL -> new CatalogAction.CreateMap(SettingsCodec.readExtendedMap(in));
             case DEFINE_MAP_WITH_TTL -> new CatalogAction.DefineMap(SettingsCodec.readExtendedMap(in), in.bool());
             case RESTORE_ELEMENTS -> new RestoreAction.AddElements(in.string(), items(in, SavedElement::read));
-            case RESTORE_ENTRIES -> new RestoreAction.PutEntries(in.string(), items(in, SavedEntry::read));
+            // From level 15, one without entries marks an empty map as loaded [L3].
+            case RESTORE_ENTRIES -> new RestoreAction.PutEntries(in.string(), items(in, 0, SavedEntry::read));
             case RESTORE_PRODUCERS -> new RestoreAction.MergeProducers(items(in, SavedProducer::read));
             case RECEIVE -> {
                 String queue = in.string();
@@ -338,8 +339,12 @@ public final class ActionCodec {
     }
 
     private static <T> List<T> items(ByteReader in, Function<ByteReader, T> item) {
+        return items(in, 1, item);
+    }
+
+    private static <T> List<T> items(ByteReader in, int min, Function<ByteReader, T> item) {
         int count = in.integer();
-        RestoreAction.checkRange("number of restored items", count, 1, RestoreAction.MAX_ITEMS);
+        RestoreAction.checkRange("number of restored items", count, min, RestoreAction.MAX_ITEMS);
         return in.list(count, item);
     }
 }

@@ -308,6 +308,14 @@ final class ClusterLoader implements ContentSink {
         if (existing == null) {
             restoreDeclarations(true, next.level(), next.declarations());
         }
+        if (next.entries() == 0 && marksMaps()) {
+            execute(new RestoreAction.PutEntries(name, List.of()));
+        }
+    }
+
+    /** Whether {@link RestoreAction.PutEntries} records that its map was loaded [L3]. */
+    private boolean marksMaps() {
+        return before.level() >= FeatureLevel.LOADED_MAPS;
     }
 
     /** Gives a new object its saved record. Data of an earlier feature level has none, and any of its values may be an operator's [Q57]. */
@@ -419,7 +427,7 @@ final class ClusterLoader implements ContentSink {
         } else if (!entries.isEmpty()) {
             RestoreAction.PutEntries put = new RestoreAction.PutEntries(name, List.copyOf(entries));
             execute(
-                    entries.stream().allMatch(entry -> entry.ttlNanos() == RestoreAction.DEFAULT_TTL)
+                    !marksMaps() && entries.stream().allMatch(entry -> entry.ttlNanos() == RestoreAction.DEFAULT_TTL)
                             ? put.withoutTtl()
                             : put);
             count(section, entries.size());

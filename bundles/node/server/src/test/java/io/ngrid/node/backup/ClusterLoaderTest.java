@@ -18,7 +18,7 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.backup.json.JsonLinesReader;
-import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
@@ -535,7 +535,7 @@ class ClusterLoaderTest {
     @Test
     void anIncompleteLoadMergesNoProducer() {
         DryRun cluster = new DryRun(emptyAt(FeatureLevel.LATEST));
-        RestoreTarget failing = action -> action instanceof MapAction.PutAll
+        RestoreTarget failing = action -> action instanceof RestoreAction.PutEntries
                 ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
                 : cluster.execute(action);
         ClusterLoader load = new ClusterLoader(

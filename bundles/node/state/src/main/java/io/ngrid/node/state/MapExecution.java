@@ -178,7 +178,8 @@ final class MapExecution implements MapAction.Handler {
     }
 
     private Result restore(MapState map, List<SavedEntry> entries) {
-        MapState after = map;
+        MapState after = execution.level() >= FeatureLevel.LOADED_MAPS ? map.asLoaded() : map;
+        execution.store(map, after); // also without entries
         for (SavedEntry entry : entries) {
             ByteKey key = new ByteKey(entry.key());
             long end = entry.ttlNanos() == RestoreAction.NO_TTL

@@ -255,9 +255,8 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
             throw new IllegalArgumentException(
                     "afterIndex = " + afterIndex + " is not allowed for a listener of map " + name + ": 0 or more");
         }
-        MapPosition after = new MapPosition(MapPosition.START.clusterId(), afterIndex);
         boolean reset = isAheadOfCluster(afterIndex);
-        return follow(listener, sink -> local.watch().subscribe(name, after, reset, sink));
+        return follow(listener, sink -> local.watch().subscribeAtStoredIndex(name, afterIndex, reset, sink));
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class MapWatch {
     static final int MAX_CHANGES = 10_000;
 
     /** Maximum size of the buffered keys, values and previous values of all listeners together. */
-    static final long MAX_BYTES = 32 << 20;
+    static final long MAX_BYTES = Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private static final UUID UNKNOWN_CLUSTER = MapPosition.START.clusterId();
     private static final Logger LOG = LoggerFactory.getLogger(MapWatch.class);
@@ -185,6 +185,7 @@ public final class MapWatch {
         if (otherCluster) {
             subscriptions.forEach(Subscription::checkCluster);
         }
+        subscriptions.forEach(Subscription::checkLoad);
         subscriptions.forEach(Subscription::signalIfCaughtUpIsDue);
         waiters.signalAll();
     }
@@ -238,6 +239,17 @@ public final class MapWatch {
     }
 
     /**
+     * Subscribes to the changes after an index that an application has stored without its cluster. If the map was loaded, the index may be
+     * one of the source, so it causes a reset.
+     */
+    synchronized Subscription subscribeAtStoredIndex(String map, long after, boolean reset, Sink sink) {
+        Subscription added = subscribe(map, new MapPosition(UNKNOWN_CLUSTER, after), reset, sink);
+        added.mayBeOfSource = after > 0 && !reset;
+        added.checkLoad();
+        return added;
+    }
+
+    /**
      * Subscribes to the changes after a position.
      *
      * @param reset whether the position is known to be invalid; the cluster ID is checked here
@@ -273,6 +285,9 @@ public final class MapWatch {
 
         /** The position is invalid in this cluster. */
         private boolean reset;
+
+        /** The index has yet to be checked against a load of the map, which needs a state that has reached it. */
+        private boolean mayBeOfSource;
 
         /** The lowest index at which the sink counts as caught up. */
         private long caughtUpFrom = Long.MAX_VALUE;
@@ -355,6 +370,17 @@ public final class MapWatch {
             if (foreign) {
                 reset = true;
                 fallBehind();
+            }
+        }
+
+        private void checkLoad() {
+            if (mayBeOfSource && latest.appliedIndex() >= index) {
+                mayBeOfSource = false;
+                MapState content = latest.map(map);
+                if (content != null && content.history().loaded()) {
+                    reset = true;
+                    fallBehind();
+                }
             }
         }
 

@@ -10,6 +10,8 @@ import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.Timeouts;
@@ -158,6 +160,23 @@ class MapListenerTest {
         map.addListener(listener, map.getVersioned("b").version());
         map.put("c", "1");
         awaitEvents("c=1");
+    }
+
+    @Test
+    void indexResetsOnceALaggingNodeHasAppliedALoad() throws InterruptedException {
+        grid.raiseLevel();
+        map.put("a", "1");
+        GridState old = grid.state();
+        SavedEntry saved = new SavedEntry(new byte[] {'b'}, new byte[] {'1'}, RestoreAction.NO_TTL);
+        grid.client
+                .write(new RestoreAction.PutEntries("m", List.of(saved)), grid.timeoutNanos)
+                .join();
+        grid.watch.stateReplaced(old);
+
+        map.addListener(listener, map.getVersioned("b").version());
+        grid.watch.stateReplaced(grid.state());
+
+        awaitEvents("clear", "a=1", "b=1");
     }
 
     @Test

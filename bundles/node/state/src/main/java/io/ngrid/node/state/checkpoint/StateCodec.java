@@ -352,8 +352,11 @@ public final class StateCodec {
                 block.varint(map.history().compactedIndex());
                 block.varint(map.history().removed().size());
             }
-            if (map.hasOwners()) { // only from level 13
+            if (map.hasOwners() || map.history().loaded()) { // only from level 13
                 block.varint(map.owners().byKey().size());
+            }
+            if (map.history().loaded()) { // only from level 15
+                block.bool(true);
             }
         });
         for (var entry : map.entries()) {
@@ -387,7 +390,8 @@ public final class StateCodec {
             int keyLevel,
             long compactedIndex,
             long removed,
-            long held) {}
+            long held,
+            boolean loaded) {}
 
     static MapHeader readMapHeader(DataInput in, Header state) throws IOException {
         ByteReader header = Blocks.read(in);
@@ -400,14 +404,16 @@ public final class StateCodec {
                 state.hasKeyLevels() ? header.integer() : FeatureLevel.FIRST,
                 state.hasDeliveries() ? header.varint() : 0,
                 state.hasDeliveries() ? header.varint() : 0,
-                header.remaining() > 0 ? header.varint() : 0);
+                header.remaining() > 0 ? header.varint() : 0,
+                header.remaining() > 0 && header.bool());
         header.end();
         return read;
     }
 
     private static MapState readMap(DataInput in, Header state) throws IOException {
         MapHeader header = readMapHeader(in, state);
-        MapHistory history = MapHistory.from(state.hasDeliveries() ? header.compactedIndex() : header.created());
+        MapHistory history = MapHistory.from(state.hasDeliveries() ? header.compactedIndex() : header.created())
+                .withLoaded(header.loaded());
         OrderedMap<ByteKey, StoredValue> entries = OrderedMap.empty();
         long bytes = 0;
         for (long i = 0; i < header.entries(); i++) {

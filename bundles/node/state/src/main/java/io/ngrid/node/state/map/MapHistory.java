@@ -11,12 +11,14 @@ import java.util.Map;
  * @param removed recent removals, by ascending index
  * @param removedBytes total size of their keys
  * @param compactedIndex removals at or below this index may be missing
+ * @param loaded whether a restore or an import has written entries, so that the map may continue one of another cluster [L3]
  */
 public record MapHistory(
         OrderedMap<KeyEvent, Boolean> deadlines,
         OrderedMap<KeyEvent, Boolean> removed,
         long removedBytes,
-        long compactedIndex) {
+        long compactedIndex,
+        boolean loaded) {
     public static final int MAX_REMOVALS = 10_000;
 
     static final long MAX_REMOVAL_BYTES = 1 << 20;
@@ -32,7 +34,11 @@ public record MapHistory(
 
     /** An empty history that records removals after the given index. */
     public static MapHistory from(long index) {
-        return new MapHistory(OrderedMap.empty(), OrderedMap.empty(), 0, index);
+        return new MapHistory(OrderedMap.empty(), OrderedMap.empty(), 0, index, false);
+    }
+
+    public MapHistory withLoaded(boolean value) {
+        return new MapHistory(deadlines, removed, removedBytes, compactedIndex, value);
     }
 
     public MapHistory put(ByteKey key, long oldDeadline, long newDeadline) {
@@ -44,7 +50,7 @@ public record MapHistory(
         if (newDeadline != StoredValue.NO_DEADLINE) {
             changed = changed.put(new KeyEvent(newDeadline, key), true);
         }
-        return new MapHistory(changed, removed, removedBytes, compactedIndex);
+        return new MapHistory(changed, removed, removedBytes, compactedIndex, loaded);
     }
 
     public MapHistory remove(ByteKey key, long oldDeadline, long index) {
@@ -58,7 +64,7 @@ public record MapHistory(
             bytes -= oldest.key.length();
             evictedUpTo = oldest.at;
         }
-        return new MapHistory(before.deadlines, retained, bytes, evictedUpTo);
+        return new MapHistory(before.deadlines, retained, bytes, evictedUpTo, loaded);
     }
 
     /** The earliest deadline; {@link Long#MAX_VALUE} if there is none. */

@@ -152,8 +152,13 @@ public record MapState(
                 puts,
                 removes + entries.size(),
                 keyLevel,
-                MapHistory.from(index),
+                MapHistory.from(index).withLoaded(history.loaded()),
                 Owners.NONE);
+    }
+
+    public MapState asLoaded() {
+        return new MapState(
+                created, settings, entries, bytes, puts, removes, keyLevel, history.withLoaded(true), owners);
     }
 
     /**
