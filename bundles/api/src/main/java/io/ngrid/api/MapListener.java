@@ -7,7 +7,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>A change is redelivered with backoff until the listener returns normally. A listener that resumes from a position,
  * or falls more than 10,000 changes behind, receives only the latest change of each key. The same applies to the
- * slowest listener when a node buffers more than 32 MiB of changes.
+ * slowest listener when a node buffers more than 32 MiB of changes, or an eighth of its heap if that is less.
  *
  * <p>A new value or key that the codec cannot decode counts as a failure of the listener, which receives no later change
  * until that key is written again or removed. The removal of a key that cannot be decoded is skipped.

@@ -405,7 +405,7 @@ public record NGridConfig(
         private int electionCatchupMax = 4 << 20;
         private long replicationLagMax = 64 << 20;
         private long snapshotRate = 32 << 20;
-        private long mapsMemoryMax = 128 << 20;
+        private long mapsMemoryMax = defaultMapsMemory(Runtime.getRuntime().maxMemory());
         private Handback handback = Handback.AUTO;
         private Duration handbackDelay = Duration.ofSeconds(5);
         private Duration operationTimeout = Duration.ofSeconds(10);
@@ -564,11 +564,23 @@ public record NGridConfig(
          * {@link StorageFullException}. Reads, removals and updates that do not increase the size of a value still
          * succeed.
          *
+         * <p>The default is 128 MiB, or less if the heap is smaller than 384 MiB.
+         *
          * @param value the limit in bytes, 64 KiB to 1 TiB
          */
         public Builder mapsMemoryMax(long value) {
             mapsMemoryMax = value;
             return this;
+        }
+
+        /**
+         * Two thirds of the heap that a node plans for maps and queues together. The rest of that is the least that the
+         * queues get, and the reserve of small maps.
+         */
+        static long defaultMapsMemory(long heapBytes) {
+            long planned = Math.max(heapBytes / 4, (heapBytes - (64L << 20)) / 5 * 3);
+            long mebibytes = Math.round(planned / 3.0 * 2 / (1 << 20));
+            return Math.max(1, Math.min(128, mebibytes)) << 20;
         }
 
         /** Sets whether leadership is transferred to a returning node with a higher ID. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class NGridConfigTest {
@@ -75,6 +76,13 @@ class NGridConfigTest {
                         Duration.ofSeconds(10),
                         Duration.ofHours(1),
                         false));
+    }
+
+    @Test
+    void theDefaultLimitOfMapsFollowsASmallHeap() {
+        assertThat(LongStream.of(64, 128, 256, 384, 4096, Long.MAX_VALUE >> 20)
+                        .map(mebibytes -> NGridConfig.Builder.defaultMapsMemory(mebibytes << 20) >> 20))
+                .containsExactly(11L, 26L, 77L, 128L, 128L, 128L);
     }
 
     @Test

@@ -44,7 +44,7 @@
     <AD id="outage.timeout" name="outage.timeout" type="String" required="false" default="30s" description="How long the node may be unable to commit before remote clients are closed and refused, so that they fail over. With 0, they wait. Allowed: 0 to 1d"/>
     <AD id="frame.size.max" name="frame.size.max" type="String" required="false" default="64KB" description="The largest frame. Allowed: 4K to 1M"/>
     <AD id="message.size.max" name="message.size.max" type="String" required="false" default="8MB" description="The largest encoded message. Allowed: 1K to 16M"/>
-    <AD id="buffer.max" name="buffer.max" type="String" required="false" default="" description="Memory for the messages of all connections. Empty: an eighth of the heap, from 64M to 256M. Allowed: 4 times message.size.max to 1T"/>
+    <AD id="buffer.max" name="buffer.max" type="String" required="false" default="" description="Memory for the messages of all connections. Empty: an eighth of the heap, from 64M to 256M, or less with a heap below 256M. Allowed: 4 times message.size.max to 1T"/>
     <AD id="connections.max" name="connections.max" type="String" required="false" default="4096" description="The maximum number of connections, excluding the JMS factories' own logins. Allowed: 1 to 1000000"/>
     <AD id="handshakes.max" name="handshakes.max" type="String" required="false" default="256" description="The maximum number of connections that have not logged in, per port. Allowed: 1 to 1000000"/>
     <AD id="sessions.max" name="sessions.max" type="String" required="false" default="1024" description="The maximum number of sessions of a connection. Allowed: 1 to 32768"/>

@@ -21,13 +21,13 @@
     </AD>
     <AD id="tls.protocols" name="tls.protocols" type="String" required="false" default="" description="Allowed TLS versions. Empty: the JDK's defaults. Allowed: JDK names"/>
     <AD id="tls.ciphers" name="tls.ciphers" type="String" required="false" default="" description="Allowed cipher suites. Empty: the JDK's defaults. Allowed: JDK names"/>
-    <AD id="data.directory" name="data.directory" type="String" required="false" default="" description="The node's data, never shared with another node. Avoid ${karaf.data}, which bin/karaf clean deletes. Allowed: path"/>
+    <AD id="data.directory" name="data.directory" type="String" required="false" default="" description="The node's data, never shared with another node. A new node refuses a directory below ${karaf.data}, which bin/karaf clean deletes. Allowed: path"/>
     <AD id="replication.quorum" name="replication.quorum" type="String" required="false" default="majority" description="The number of disks that must hold a write. Must match on all nodes when the cluster forms or a single voter gets its first peers. Later, use ngrid:quorum-set. Allowed: majority, 1 to N"/>
     <AD id="durability" name="durability" type="String" required="false" default="fsync" description="Whether an entry counts as stored after an fsync, or once the operating system has it. os survives process crashes, but a power failure of even one node can lose acknowledged writes. Allowed: fsync, os">
       <Option label="fsync" value="fsync"/>
       <Option label="os" value="os"/>
     </AD>
-    <AD id="maps.memory.max" name="maps.memory.max" type="String" required="false" default="134217728" description="Heap for all maps: keys, values and 128 bytes per entry. Beyond it, only small maps can grow, and other growth throws StorageFullException. The leader's value applies. Allowed: 64K to 1T"/>
+    <AD id="maps.memory.max" name="maps.memory.max" type="String" required="false" default="" description="Heap for all maps: keys, values and 128 bytes per entry. Beyond it, only small maps can grow, and other growth throws StorageFullException. The leader's value applies. Empty: 128M, or less with a heap below 384M. Allowed: 64K to 1T"/>
     <AD id="queues.memory.max" name="queues.memory.max" type="String" required="false" default="" description="The memory budget for the dead letters, the delayed, blocked and in-flight elements, and the deduplication keys of all queues. The lowest value of the connected nodes applies. Empty: about half of the heap. Allowed: 64K to 1T"/>
     <AD id="storage.check.interval" name="storage.check.interval" type="String" required="false" default="7d" description="How often the node reads all its files in the background, to find damage while its peers can still repair it. Allowed: 1s to 365d, or off"/>
     <AD id="downtime.max" name="downtime.max" type="String" required="false" default="" description="Longest cluster outage that counts towards delays and TTLs. A longer one is not counted at all. The new leader's value applies. Empty: 30d, except in clusters from early builds. Allowed: 0 to 3650d"/>

@@ -83,7 +83,13 @@ public final class AmqpConfig {
         tlsCiphers = builder.tlsCiphers;
         frameSizeMax = (int) inRange("frame.size.max", builder.frameSizeMax, 4 << 10, 1 << 20);
         messageSizeMax = (int) inRange("message.size.max", builder.messageSizeMax, 1 << 10, 16 << 20);
-        bufferMax = inRange("buffer.max", builder.bufferMax, 4L * messageSizeMax, 1L << 40);
+        bufferMax = inRange(
+                "buffer.max",
+                builder.bufferMax == null
+                        ? defaultBuffer(Runtime.getRuntime().maxMemory(), messageSizeMax)
+                        : builder.bufferMax,
+                4L * messageSizeMax,
+                1L << 40);
         connectionsMax = (int) inRange("connections.max", builder.connectionsMax, 1, 1_000_000);
         handshakesMax = (int) inRange("handshakes.max", builder.handshakesMax, 1, 1_000_000);
         sessionsMax = (int) inRange("sessions.max", builder.sessionsMax, 1, 32_768);
@@ -289,6 +295,12 @@ public final class AmqpConfig {
         return messageSizeMax;
     }
 
+    /** An eighth of a large heap, and a quarter of a small one, but never less than the range of the setting allows. */
+    static long defaultBuffer(long heapBytes, int messageSizeMax) {
+        long share = Math.max(Math.min(64 << 20, heapBytes / 4), Math.min(256 << 20, heapBytes / 8));
+        return Math.max(share, 4L * messageSizeMax);
+    }
+
     /** Returns the limit on the bytes of the messages that all connections together keep in memory. The key is {@code buffer.max}. */
     public long bufferMax() {
         return bufferMax;
@@ -432,8 +444,7 @@ public final class AmqpConfig {
         private List<String> tlsCiphers = List.of();
         private long frameSizeMax = 64 << 10;
         private long messageSizeMax = 8 << 20;
-        private long bufferMax =
-                Math.max(64 << 20, Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8));
+        private @Nullable Long bufferMax;
         private int connectionsMax = 4_096;
         private int handshakesMax = 256;
         private int sessionsMax = 1_024;

@@ -176,8 +176,9 @@ final class AmqpSettings {
                             .described("The largest encoded message."),
                     ConfigKey.withoutComment("buffer.max", SIZE, Builder::bufferMax)
                             .within("4 times `message.size.max` to 1T")
-                            .described("Memory for the messages of all connections. Empty: an eighth of the heap, from"
-                                    + " 64M to 256M."),
+                            .described(
+                                    "Memory for the messages of all connections. Empty: an eighth of the heap, from"
+                                            + " 64M to 256M, or [less](../operate/sizing.md#small-heaps) with a heap below 256M."),
                     ConfigKey.withoutComment("connections.max", NUMBER, Builder::connectionsMax)
                             .byDefault(DEFAULTS.connectionsMax())
                             .within("1 to 1000000")

@@ -31,6 +31,12 @@ class AmqpConfigTest {
         assertThatThrownBy(AmqpConfig.builder()::build).hasMessageContaining("no authenticator");
     }
 
+    @ParameterizedTest
+    @CsvSource({"64,8,32", "64,1,16", "128,8,32", "128,16,64", "256,8,64", "512,8,64", "1024,8,128", "4096,8,256"})
+    void theDefaultBufferFitsTheHeapAndFourMessages(long heapMib, int messageMib, long bufferMib) {
+        assertThat(AmqpConfig.defaultBuffer(heapMib << 20, messageMib << 20)).isEqualTo(bufferMib << 20);
+    }
+
     @Test
     void readsTheSyntaxOfTheOtherFiles() {
         AmqpConfig config = parse(Map.of(

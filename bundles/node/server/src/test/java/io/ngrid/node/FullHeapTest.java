@@ -30,6 +30,11 @@ class FullHeapTest {
         run(LargeBatchProgram.class, "-Xmx128m");
     }
 
+    @Test
+    void Q16_theDefaultLimitOfMapsFitsASmallHeap() throws Exception {
+        run(GrowingMapProgram.class, "-Xmx128m");
+    }
+
     private void run(Class<?> program, String heap) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

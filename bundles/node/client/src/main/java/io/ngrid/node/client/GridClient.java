@@ -36,7 +36,8 @@ public interface GridClient {
     int MAX_PENDING_CALLS = 65_536;
 
     /** Maximum total size of the pending calls of a node, apart from receives, settlements and renewals [R7]. */
-    long MAX_PENDING_BYTES = 64 << 20;
+    long MAX_PENDING_BYTES =
+            Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 4));
 
     /**
      * Proposes an operation. The operations of one thread take effect in call order.

@@ -155,8 +155,8 @@ public final class NodeSettings {
                             .byDefault("${karaf.base}/ngrid")
                             .within("path")
                             .described(
-                                    "The node's [data](../operate/sizing.md#the-data-directory), never shared with another node. Avoid"
-                                            + " `${karaf.data}`, which `bin/karaf clean` deletes."),
+                                    "The node's [data](../operate/sizing.md#the-data-directory), never shared with another node. A new node"
+                                            + " refuses a directory below `${karaf.data}`, which `bin/karaf clean` deletes."),
                     ConfigKey.of("replication.quorum", QUORUM, Builder::replicationQuorum)
                             .byDefault("majority")
                             .within("`majority`, 1 to N")
@@ -169,11 +169,11 @@ public final class NodeSettings {
                                     + " has it. `os` survives process crashes, but a power failure of even one node"
                                     + " can lose acknowledged writes."),
                     ConfigKey.of("maps.memory.max", BYTES, Builder::mapsMemoryMax)
-                            .byDefault(DEFAULTS.mapsMemoryMax())
                             .within("64K to 1T")
                             .described("Heap for all maps: keys, values and 128 bytes per entry. Beyond it, only"
                                     + " [small maps](../java/maps.md#memory) can grow, and other growth throws"
-                                    + " `StorageFullException`. The leader's value applies."),
+                                    + " `StorageFullException`. The leader's value applies. Empty: 128M, or"
+                                    + " [less](../operate/sizing.md#small-heaps) with a heap below 384M."),
                     QUEUES_MEMORY_MAX
                             .configKey()
                             .within("64K to 1T")
