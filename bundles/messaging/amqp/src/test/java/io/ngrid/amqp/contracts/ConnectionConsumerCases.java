@@ -180,7 +180,8 @@ abstract class ConnectionConsumerCases extends Contract {
     }
 
     @Case(session = "run()")
-    void aGroupKeepsItsOrderAmongParallelSessionsAndAfterAFailure(Mode mode) throws Exception {
+    void aGroupKeepsItsOrderAmongParallelSessionsAndAfterAFailure(ServerMode server) throws Exception {
+        Mode mode = server.mode;
         DistributedQueue<String> jobs = stored();
         jobs.offerAll(List.of(numbers(0, 6)), text -> OfferOptions.NONE.withOrderingKey("group"));
         SessionPool pool = new SessionPool();

@@ -28,7 +28,8 @@ abstract class PoolFailureCases extends Contract {
     enum Lasting {
         POOL_THROWS,
         START_THROWS,
-        WRAPPED_SESSION
+        WRAPPED_SESSION,
+        TRANSACTED_SESSION
     }
 
     enum Ending {
@@ -92,16 +93,23 @@ abstract class PoolFailureCases extends Contract {
         CompletableFuture<JMSException> reported = new CompletableFuture<>();
         connection().setExceptionListener(reported::complete);
         Session wrapped = newSession(Mode.AUTO);
+        SessionPool transacted = new SessionPool(newSession(Mode.TRANSACTED), inbox);
         ServerSessionPool failing = () -> switch (failure) {
             case POOL_THROWS -> refuse();
             case START_THROWS -> new Scripted(CallRecorder.original(wrapped), PoolFailureCases::refuse);
             case WRAPPED_SESSION -> new Scripted(wrapped, () -> {});
+            case TRANSACTED_SESSION -> transacted.getServerSession();
         };
 
         ConnectionConsumer consumer = connection().createConnectionConsumer(queue(), null, failing, 1);
 
         assertThat(result(reported))
-                .hasMessageContaining(failure == Lasting.WRAPPED_SESSION ? "ServerSession" : "the pool has stopped");
+                .hasMessageContaining(
+                        switch (failure) {
+                            case WRAPPED_SESSION -> "ServerSession";
+                            case TRANSACTED_SESSION -> "CLIENT_ACKNOWLEDGE";
+                            case POOL_THROWS, START_THROWS -> "the pool has stopped";
+                        });
         assertRefused(IllegalStateException.class, consumer::getServerSessionPool);
         assertThat(delivery(consumer(session()).receive(HANG))).isEqualTo("job#1");
     }

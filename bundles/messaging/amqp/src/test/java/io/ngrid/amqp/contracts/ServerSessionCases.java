@@ -13,9 +13,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -32,9 +30,7 @@ abstract class ServerSessionCases extends Contract {
 
     enum Failure {
         RECOVERY_IN_AUTOMATIC_MODE,
-        EXCEPTION_BEFORE_THE_ACKNOWLEDGEMENT,
-        EXCEPTION_BEFORE_THE_COMMIT,
-        FAILED_COMMIT
+        EXCEPTION_BEFORE_THE_ACKNOWLEDGEMENT
     }
 
     private final Inbox inbox = new Inbox();
@@ -58,7 +54,8 @@ abstract class ServerSessionCases extends Contract {
     }
 
     @Case(session = "run()")
-    void aServerSessionConsumesInEachMode(Mode mode) throws Exception {
+    void aServerSessionConsumesInEachMode(ServerMode server) throws Exception {
+        Mode mode = server.mode;
         DistributedQueue<String> jobs = stored("a", "b");
         Session worker = newSession(mode);
 
@@ -72,7 +69,8 @@ abstract class ServerSessionCases extends Contract {
     }
 
     @Case(session = "run()")
-    void aFailureInAServerSessionCountsAnAttempt(Mode mode) throws Exception {
+    void aFailureInAServerSessionCountsAnAttempt(ServerMode server) throws Exception {
+        Mode mode = server.mode;
         DistributedQueue<String> jobs = stored("job");
         Session worker = newSession(mode);
 
@@ -106,7 +104,8 @@ abstract class ServerSessionCases extends Contract {
     }
 
     @Case(session = "run()")
-    void onlyTheAutomaticModesAcknowledgeWhenTheListenerReturns(Mode mode) throws Exception {
+    void onlyTheAutomaticModesAcknowledgeWhenTheListenerReturns(ServerMode server) throws Exception {
+        Mode mode = server.mode;
         DistributedQueue<String> jobs = stored("job");
         serve(newSession(mode), inbox);
         inbox.expect("job");
@@ -123,7 +122,8 @@ abstract class ServerSessionCases extends Contract {
     }
 
     @Case(session = "run()")
-    void aServerSessionMayBelongToAnotherConnection(Mode mode) throws Exception {
+    void aServerSessionMayBelongToAnotherConnection(ServerMode server) throws Exception {
+        Mode mode = server.mode;
         DistributedQueue<String> jobs = stored("a", "b");
         Connection other = factory.createConnection();
         other.start();
@@ -234,7 +234,8 @@ abstract class ServerSessionCases extends Contract {
     }
 
     @Case(connectionConsumer = "close()")
-    void aSessionCanAcknowledgeOrCommitAfterTheConsumerHasClosed(Mode mode) throws Exception {
+    void aSessionCanAcknowledgeAfterTheConsumerHasClosed(ServerMode server) throws Exception {
+        Mode mode = server.mode;
         DistributedQueue<String> jobs = stored("job");
         Session worker = newSession(mode);
         ConnectionConsumer consumer = serve(worker, inbox);
@@ -251,17 +252,13 @@ abstract class ServerSessionCases extends Contract {
     void closingAServerSessionCountsAnAttemptForItsUnacknowledgedMessage() throws Exception {
         stored("job");
         Session client = newSession(Mode.CLIENT);
-        Session transacted = newSession(Mode.TRANSACTED);
         SessionPool pool = new SessionPool(client, inbox);
-        pool.add(transacted, inbox);
         pool.add(newSession(Mode.AUTO), inbox);
         connection().createConnectionConsumer(queue(), null, pool, 1);
 
         assertThat(delivery(inbox.next())).isEqualTo("job#1");
         client.close();
         assertThat(delivery(inbox.next())).isEqualTo("job#2");
-        transacted.close();
-        assertThat(delivery(inbox.next())).isEqualTo("job#3");
     }
 
     @Case(session = "run()")
@@ -271,7 +268,6 @@ abstract class ServerSessionCases extends Contract {
                 switch (failure) {
                     case RECOVERY_IN_AUTOMATIC_MODE -> Mode.AUTO;
                     case EXCEPTION_BEFORE_THE_ACKNOWLEDGEMENT -> Mode.CLIENT;
-                    case EXCEPTION_BEFORE_THE_COMMIT, FAILED_COMMIT -> Mode.TRANSACTED;
                 });
 
         serve(worker, listener(job -> {
@@ -279,35 +275,11 @@ abstract class ServerSessionCases extends Contract {
                 inbox.onMessage(job);
             } else if (failure == Failure.RECOVERY_IN_AUTOMATIC_MODE) {
                 worker.recover();
-            } else if (failure == Failure.FAILED_COMMIT) {
-                worker.createProducer(worker.createQueue(name + "-deleted")).send(job);
-                cluster.node(1).deleteQueue(name + "-deleted", true);
-                assertRefused(TransactionRolledBackException.class, worker::commit);
             } else {
                 throw new PlannedException();
             }
         }));
 
         assertThat(delivery(inbox.next())).isEqualTo("job#2");
-    }
-
-    @Case(session = "commit()")
-    void aRepeatedMessageDoesNotCommitTheSendsOfItsFailedAttempt() throws Exception {
-        DistributedQueue<String> results = nativeQueue(name + "-results", settings -> settings);
-        stored("job");
-        Session worker = newSession(Mode.TRANSACTED);
-        MessageProducer producer = worker.createProducer(worker.createQueue(name + "-results"));
-
-        serve(worker, listener(job -> {
-            producer.send(worker.createTextMessage(delivery(job)));
-            if (!job.getJMSRedelivered()) {
-                throw new PlannedException();
-            }
-            worker.commit();
-            inbox.onMessage(job);
-        }));
-
-        inbox.expect("job");
-        assertHolds(results, "job#2");
     }
 }

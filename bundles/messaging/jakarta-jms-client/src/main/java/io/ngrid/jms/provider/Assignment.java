@@ -95,7 +95,7 @@ final class Assignment {
                     mode == Session.CLIENT_ACKNOWLEDGE ? new JmsAcknowledgeCallback(session) : null);
             session.getMessageListener().onMessage(copy);
             succeeded = true;
-            if (mode != Session.CLIENT_ACKNOWLEDGE && mode != Session.SESSION_TRANSACTED) {
+            if (mode != Session.CLIENT_ACKNOWLEDGE) {
                 settle(true);
             }
         } catch (JMSException | RuntimeException e) {
@@ -105,23 +105,11 @@ final class Assignment {
                     e);
         } finally {
             if (!succeeded) {
-                fail();
+                settle(false);
             }
             CURRENT.remove();
             returned.complete(null);
         }
-    }
-
-    /** The message returns immediately, so its next attempt must not commit the sends of this one. */
-    private void fail() {
-        try {
-            if (session.isTransacted()) {
-                session.rollback();
-            }
-        } catch (JMSException | RuntimeException e) {
-            LOG.debug("The transaction of a failed listener has ended with its session", e);
-        }
-        settle(false);
     }
 
     /** Acknowledges the message, or counts a failed attempt. Only the first call after the listener's start has an effect. */

@@ -464,7 +464,6 @@ public class NGridProvider extends FailoverProvider {
         if (failure != null) {
             Buffers.reset(buffers.of(transaction.getSessionId(), consumers), ACK_TYPE.RELEASED, () -> {});
         }
-        assignments.settle(transaction.getSessionId(), failure == null);
         forgetIfLost(next, connection);
         Failures.complete(request, failure);
         if (failure != null) {
@@ -481,7 +480,6 @@ public class NGridProvider extends FailoverProvider {
         if (next != null) {
             acknowledgements.begun(next);
         }
-        assignments.settle(session, false);
         Buffers.reset(current.of(session, consumers), ACK_TYPE.RELEASED, () -> {
             ProviderException failure = unlessLost(
                     session,

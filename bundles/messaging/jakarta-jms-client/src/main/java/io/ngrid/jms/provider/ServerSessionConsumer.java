@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes the messages of an ordinary consumer, one at a time, to the sessions of an application's pool. The connection consumer of Qpid JMS
- * accepts no wrapped session, acknowledges a message whose transaction has rolled back, and lets a close overtake a listener. Thread-safe.
+ * accepts no wrapped session, acknowledges a message outside the transaction of its session, and lets a close overtake a listener. Thread-safe.
  */
 public final class ServerSessionConsumer implements ConnectionConsumer, MessageListener {
     private static final Logger LOG = LoggerFactory.getLogger(ServerSessionConsumer.class);
@@ -124,6 +124,12 @@ public final class ServerSessionConsumer implements ConnectionConsumer, MessageL
             }
             Session target = server.getSession();
             ClosingProxy.Unwrapped unwrapped = ClosingProxy.unwrap(target);
+            if (unwrapped.session().isTransacted()) {
+                throw new JMSException(
+                        "A ServerSession has returned a transacted session, but a ConnectionConsumer cannot"
+                                + " acknowledge its message in that transaction. Use a MessageConsumer of the transacted session,"
+                                + " or server sessions with CLIENT_ACKNOWLEDGE.");
+            }
             assignment = new Assignment(this, message, copy, unwrapped.session());
             assignments.add(assignment);
             if (!unwrapped.assignments().equals(assignments)) { // the session belongs to another connection
@@ -205,7 +211,7 @@ public final class ServerSessionConsumer implements ConnectionConsumer, MessageL
             session.close();
             return;
         }
-        // The server sessions can still commit or acknowledge these messages, which needs the session that has received
+        // The server sessions can still acknowledge these messages, which needs the session that has received
         // them.
         consumer.close();
         var unused = CompletableFuture.allOf(
