@@ -1,6 +1,5 @@
 package io.ngrid.services;
 
-import java.util.Objects;
 import static io.ngrid.services.QueueListenersTest.fake;
 import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;

@@ -135,8 +135,7 @@ record SettingsGenerator(GeneratedFiles files) {
                 "services",
                 kind,
                 "factoryPid",
-                "A " + kind
-                        + " that is replicated to all nodes. An edited setting applies to the whole cluster.",
+                "A " + kind + " that is replicated to all nodes. An edited setting applies to the whole cluster.",
                 keys(settings));
     }
 

@@ -1,7 +1,5 @@
 package io.ngrid.spring;
 
-import io.ngrid.spi.settings.Setting;
-import io.ngrid.spi.settings.Settings;
 import static io.ngrid.spring.Applications.TEST_NODE;
 import static io.ngrid.spring.Applications.await;
 import static io.ngrid.spring.Applications.run;
