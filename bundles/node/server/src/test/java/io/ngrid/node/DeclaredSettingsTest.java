@@ -144,6 +144,18 @@ class DeclaredSettingsTest {
     }
 
     @Test
+    void editAppliesBeforeTheFirstAtomicStep() {
+        node().queue(ORDERS.withCapacity(1), TEXT).add("1");
+        restart();
+        node().catchUp();
+
+        DistributedQueue<String> orders = node().queue(ORDERS.withCapacity(2), TEXT);
+        var unused = node().atomically(List.of(orders.offering("2")));
+
+        assertThat(orders.browse(0, 9)).containsExactly("1", "2");
+    }
+
+    @Test
     void editAppliesWithoutAnOperation() {
         node().topic(TopicSettings.of("news", "string").withDedupWindow(HOUR), TEXT)
                 .publish("1");

@@ -1,5 +1,6 @@
 package io.ngrid.node;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -137,6 +138,37 @@ class OptionsBelowTheirLevelTest {
                 assertThat(node.queues()).contains(plain);
                 assertThat(queue.receive(2, Duration.ZERO, Duration.ofHours(1))).hasSize(2);
             }
+        }
+    }
+
+    @Test
+    void removedTtlStaysRemovedBelowAndAfterTheLevelOfDeclarations(@TempDir Path directory) {
+        QueueSettings plain = QueueSettings.of("orders", "string");
+        QueueSettings expiring = plain.with(DeliverySettings.UNSET.withElementTtl(Duration.ofHours(1)));
+        try (RunningNode node = node(directory, FeatureLevel.DECLARATIONS - 1)) {
+            node.start();
+            node.queue("orders", Codecs.string()).add("by name");
+            DistributedQueue<String> queue = node.queue(expiring, Codecs.string());
+            queue.add("declared");
+            node.catchUp();
+            assertThat(node.queueSettings("orders")).contains(expiring);
+
+            node.changeQueue(plain);
+            node.catchUp();
+            queue.add("open handle");
+            node.queue(expiring, Codecs.string()).add("new handle");
+            node.forBundle("shop").queue(expiring, Codecs.string()).add("service");
+            node.catchUp();
+            assertThat(node.queueSettings("orders")).contains(plain);
+        }
+        try (RunningNode node = node(directory, FeatureLevel.DECLARATIONS)) {
+            node.start();
+            await().until(() -> node.featureLevel() == FeatureLevel.DECLARATIONS);
+
+            node.queue(expiring, Codecs.string()).add("upgraded");
+
+            node.catchUp();
+            assertThat(node.queueSettings("orders")).contains(plain);
         }
     }
 

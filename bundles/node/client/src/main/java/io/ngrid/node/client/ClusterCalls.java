@@ -311,7 +311,7 @@ public final class ClusterCalls {
 
     /** Creates the queue or map if necessary. */
     public void ensureCreated() {
-        if (!creation.isCompleteLocally()) {
+        if (!creation.classes.isRecordedLocally()) {
             read(sizeQuery);
         }
     }
@@ -346,11 +346,11 @@ public final class ClusterCalls {
 
     /** Throws if the creation fails for another reason than an outage. Preserves the interrupt flag. */
     private boolean createIfAvailable() {
-        if (creation.classes.isRecordedLocally()) {
+        if (creation.isCompleteLocally()) {
             return true;
         }
         if (!client.canServe() || mustNotBlock(client) || client.onApplicationLoop()) {
-            return false;
+            return creation.classes.isRecordedLocally();
         }
         long deadline = System.nanoTime() + timeoutNanos;
         for (Prerequisite attempt : prepare()) {
