@@ -126,8 +126,8 @@ class FaithfulMoveIT {
     /** @param doubtful the samples that the broker does not convert faithfully */
     @ParameterizedTest
     @CsvSource({
-        "activemq, false, (map|headers)-unicode|stream-(special|large)",
-        "activemq, true, (map|headers)-unicode|stream-(special|large)|object-(decimal|large)",
+        "activemq, false, plain|(map|headers)-unicode|stream-(special|large)",
+        "activemq, true, plain|(map|headers)-unicode|stream-(special|large)|object-(decimal|large)",
         "artemis, false, none",
         "artemis, true, .*-(large|repetitive)"
     })
@@ -170,7 +170,7 @@ class FaithfulMoveIT {
     }
 
     @Test
-    void neverAdvisesAmqpWhichWouldLoseABlob() throws Exception {
+    void bothFormsLeaveABlobInItsQueue() throws Exception {
         OldBroker broker = brokers.get(ACTIVEMQ);
         try (Connection connection = broker.factory().createConnection()) {
             ActiveMQSession session = (ActiveMQSession) connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
@@ -182,6 +182,7 @@ class FaithfulMoveIT {
         assertThat(own(broker).run(1, queue))
                 .contains("is a BlobMessage", "Move that message to another queue")
                 .doesNotContain("amqp://", "--client");
+        assertThat(amqp(broker).run(1, queue)).contains("may be a BlobMessage", "--client");
         assertThat(broker.sizes().of(queue)).isOne();
     }
 
@@ -242,7 +243,7 @@ class FaithfulMoveIT {
         List<String> copies = copies(queue);
         assertThat(broker.sizes().of(queue)).isEqualTo(8);
 
-        String output = forms.get(second).run(0, queue);
+        String output = forms.get(second).run(0, queue, "--resume");
         assertThat(output).contains("moved 8 messages");
         assertThat(copies(queue)).containsExactlyElementsOf(copies).hasSize(8);
         return output;
@@ -264,7 +265,7 @@ class FaithfulMoveIT {
         purge(queue);
         purge("ngrid.backlog");
         killBetweenTheCommits(own(broker));
-        own(broker).run(0, queue);
+        own(broker).run(0, queue, "--resume");
         assertThat(copies(queue)).isEqualTo(originals);
     }
 
@@ -289,7 +290,7 @@ class FaithfulMoveIT {
         cluster.node()
                 .createQueue(
                         QueueSettings.of(queue, "ngrid.amqp").withCapacity(1).withFullPolicy(FullPolicy.DROP_OLDEST));
-        Samples.send(broker.factory(), queue, "plain", "plain");
+        Samples.send(broker.factory(), queue, "text-empty", "text-empty");
 
         assertThat(amqp(broker).run(1, queue, "--trust-targets")).contains("Set its full.policy to reject");
         assertThat(broker.sizes().of(queue)).isEqualTo(2);
@@ -365,7 +366,7 @@ class FaithfulMoveIT {
                     .isNotNull();
 
             for (Mover form : List.of(own(broker), amqp(broker))) {
-                Samples.send(broker.factory(), queue, "plain");
+                Samples.send(broker.factory(), queue, "text-empty");
                 assertThat(form.run(0, queue))
                         .contains("moved 1 messages", "not verified")
                         .doesNotContain("done");
@@ -395,12 +396,12 @@ class FaithfulMoveIT {
     }
 
     @Test
-    void onlyAmqpNeedsAPermissionForTheCountOfArtemis() throws Exception {
+    void onlyAmqpNeedsThePermissionToManageArtemis() throws Exception {
         try (OldBroker broker = OldBroker.artemis(directory.resolve("restricted"), true)) {
-            Samples.send(broker.factory(), queue, "plain");
+            Samples.send(broker.factory(), queue, "stream-special");
             Samples.send(broker.compressing(), queue, "text-large");
-            assertThat(amqp(broker).run(0, queue)).contains("moved 1 messages", "not verified");
-            assertThat(own(broker).run(0, queue)).contains("moved 1 messages", ", done\n");
+            assertThat(amqp(broker).run(1, queue)).contains("moved 0 messages", "permission manage", "--client");
+            assertThat(own(broker).run(0, queue)).contains("moved 2 messages", ", done\n");
         }
     }
 
@@ -426,6 +427,33 @@ class FaithfulMoveIT {
         Samples.send(broker.factory(), unguarded, sample);
         assertThat(amqp(broker).run(1, unguarded)).contains("no dead-letter address", "--client");
         assertThat(broker.sizes().of(unguarded)).isOne();
+    }
+
+    @Test
+    void amqpDoesNotTrustADeadLetterAddressWithoutAQueue() throws Exception {
+        OldBroker broker = brokers.get(ARTEMIS);
+        String dangling = OldBroker.DANGLING + queue;
+        Samples.send(broker.factory(), dangling, "stream-special");
+
+        String output = amqp(broker).run(1, dangling);
+
+        assertThat(broker.sizes().of(dangling)).isOne();
+        assertThat(output).contains("no dead-letter address", "--client");
+    }
+
+    @Test
+    void theLedgerOfARehearsalDeletesNoOriginal() throws Exception {
+        OldBroker broker = brokers.get(ACTIVEMQ);
+        Samples.send(broker.factory(), queue, "text-unicode");
+        killBetweenTheCommits(own(broker));
+        purge(queue);
+
+        assertThat(own(broker).run(1, queue)).contains("--resume", "ngrid:queue-purge --force ngrid.backlog");
+
+        assertThat(broker.sizes().of(queue)).isOne();
+        purge("ngrid.backlog");
+        own(broker).run(0, queue);
+        assertThat(copies(queue)).hasSize(1);
     }
 
     /** Leaves the first batch in both systems. A run commits twice in NGrid before that batch. */

@@ -254,6 +254,7 @@ class MoveBacklogTest {
         List<String> command = Program.java(
                 ClientLibrary.testClassPath(),
                 "io.ngrid.jms.backlog.MoveBacklog",
+                "--resume",
                 "amqp://127.0.0.1:" + brokerPort,
                 "amqp://127.0.0.1:" + ngridPort);
         command.addAll(List.of(queues));
@@ -286,7 +287,7 @@ class MoveBacklogTest {
 
     private static Content scheduled(long delayMillis) {
         return session -> {
-            Message message = session.createMessage();
+            Message message = session.createTextMessage("due");
             message.setLongProperty("AMQ_SCHEDULED_DELAY", delayMillis);
             message.setStringProperty("_AMQ_DUPL_ID", "key");
             return message;

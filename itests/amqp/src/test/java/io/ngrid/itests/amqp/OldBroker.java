@@ -56,6 +56,9 @@ record OldBroker(
     /** Artemis keeps the dead letters of a queue whose name starts with this, in the queue {@code DLQ.NAME}. */
     static final String GUARDED = "guarded.";
 
+    /** A queue whose name starts with this has a dead-letter address in Artemis, but no queue receives its messages. */
+    static final String DANGLING = "dangling.";
+
     interface Sizes {
         /** The broker's count of the messages in a queue. */
         long of(String queue) throws Exception;
@@ -132,6 +135,7 @@ record OldBroker(
                         new AddressSettings()
                                 .setDeadLetterAddress(SimpleString.of("DLQ"))
                                 .setAutoCreateDeadLetterResources(true))
+                .addAddressSetting(DANGLING + "#", new AddressSettings().setDeadLetterAddress(SimpleString.of("void")))
                 .addAcceptorConfiguration("all", address);
         ActiveMQServer server = ActiveMQServers.newActiveMQServer(configuration);
         server.setSecurityManager(new ActiveMQSecurityManager() {

@@ -60,7 +60,7 @@ final class ActiveMqSource implements Source {
             byte[] encoded = new byte[Math.toIntExact(bytes.getBodyLength())];
             bytes.readBytes(encoded);
             return new Received(
-                    AmqpMessages.decode(QpidMessageAccess.consumer(ngrid, queue.getQueueName()), encoded, false, ngrid),
+                    AmqpMessages.decode(QpidMessageAccess.consumer(ngrid, queue.getQueueName()), encoded, false),
                     false);
         }
         boolean compressed = internals.value(Boolean.class, "isCompressed");

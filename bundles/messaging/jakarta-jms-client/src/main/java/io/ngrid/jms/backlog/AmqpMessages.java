@@ -1,7 +1,6 @@
 package io.ngrid.jms.backlog;
 
 import jakarta.jms.JMSException;
-import jakarta.jms.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +26,7 @@ final class AmqpMessages {
 
     private AmqpMessages() {}
 
-    static JmsMessage decode(AmqpConsumer consumer, byte[] encoded, boolean fromActiveMq, Session ngrid)
-            throws JMSException {
+    static JmsMessage decode(AmqpConsumer consumer, byte[] encoded, boolean fromActiveMq) throws JMSException {
         String id = null;
         try {
             List<Object> body = new ArrayList<>();
@@ -60,8 +58,9 @@ final class AmqpMessages {
                 }
             }
             if (fromActiveMq && body.isEmpty() && id != null && id.matches(OPENWIRE_ID)) {
-                // ActiveMQ gives even an empty bytes message a body, so this is a plain message.
-                return JmsMessages.copy(new JmsMessage(facade), id, new byte[0], ngrid);
+                // ActiveMQ gives even an empty bytes message a body, so this is a plain message or a blob.
+                throw new DoubtfulMessageException(
+                        id, "has no body, so it may be a BlobMessage, whose address ActiveMQ omits for AMQP");
             }
             JmsMessage message = facade.asJmsMessage();
             message.onDispatch();

@@ -40,6 +40,9 @@ final class AmqpSource implements Source {
         String product = properties == null ? "" : String.valueOf(properties.get(Symbol.valueOf("product")));
         activeMq = product.equals("ActiveMQ");
         artemis = product.contains("artemis");
+        // The consumer comes first, so that the queue exists for the checks. It has no credit yet.
+        consumer = session.createConsumer(queue, artemis ? UNCOMPRESSED : null);
+        link = AmqpLink.takeOverLatest(provider);
         // The selector alone would let later messages overtake a compressed one.
         if (artemis
                 && Counts.matchingInArtemis(connection, name, ArtemisSource.COMPRESSED + " = TRUE")
@@ -47,22 +50,23 @@ final class AmqpSource implements Source {
                         > 0) {
             throw new DoubtfulMessageException(null, AmqpMessages.IS_COMPRESSED);
         }
+        deadLettersAtStart = artemis ? Counts.ofArtemis(connection, name, DEAD_LETTERS) : OptionalLong.empty();
+        if (artemis && deadLettersAtStart.isEmpty()) {
+            throw new DoubtfulMessageException(
+                    null,
+                    "may be one that Artemis fails to convert, and this command cannot check that: BROKER_USER lacks the permission manage");
+        }
         if (artemis && Counts.artemisMayDiscard(connection, name)) {
             throw new DoubtfulMessageException(
                     null,
-                    "may be an object or stream that Artemis fails to convert, and then discards, because the queue has no dead-letter address");
+                    "may be an object or stream that Artemis fails to convert, and then discards, because the queue has no dead-letter address with a queue");
         }
-        deadLettersAtStart = artemis ? Counts.ofArtemis(connection, name, DEAD_LETTERS) : OptionalLong.empty();
-        consumer = session.createConsumer(queue, artemis ? UNCOMPRESSED : null);
-        link = AmqpLink.takeOverLatest(provider);
     }
 
     @Override
     public @Nullable Received receive(Session ngrid) throws JMSException {
         byte[] encoded = link.receive(IDLE);
-        return encoded == null
-                ? null
-                : new Received(AmqpMessages.decode(link.consumer(), encoded, activeMq, ngrid), false);
+        return encoded == null ? null : new Received(AmqpMessages.decode(link.consumer(), encoded, activeMq), false);
     }
 
     @Override

@@ -12,6 +12,7 @@ import jakarta.jms.TextMessage;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,10 @@ final class Counts {
     private static final String FROM_CORE_CLIENT = "__AMQ_CID IS NOT NULL";
 
     private static final Pattern OBJECT_OR_STREAM = Pattern.compile("\"type\\\\?\":[26][,}]");
+
+    private static final Pattern TEXT = Pattern.compile("\\[\"(.+)\"]");
+    private static final Pattern CREATES_DEAD_LETTER_QUEUE =
+            Pattern.compile("autoCreateDeadLetterResources\\\\?\":true");
 
     /** A longer listing would burden the broker. */
     private static final int MAX_LISTED = 10_000;
@@ -54,10 +59,9 @@ final class Counts {
         return number(askArtemis(connection, queue, "_AMQ_OperationName", "countMessages", "[\"" + filter + "\"]"));
     }
 
-    /** Whether a queue is known to lack a dead-letter address, and may have a message of a type whose conversion can fail. */
+    /** Whether a queue may fail to keep its dead letters, and may have a message of a type whose conversion can fail. */
     static boolean artemisMayDiscard(Connection connection, String queue) {
-        if (!askArtemis(connection, queue, "_AMQ_Attribute", "deadLetterAddress", "[]")
-                .matches("\\[(null|\"\")?]")) {
+        if (artemisKeepsDeadLetters(connection, queue)) {
             return false;
         }
         if (matchingInArtemis(connection, queue, FROM_CORE_CLIENT).orElse(Long.MAX_VALUE) > MAX_LISTED) {
@@ -68,6 +72,21 @@ final class Counts {
         return listing.isEmpty() || OBJECT_OR_STREAM.matcher(listing).find();
     }
 
+    /** Artemis discards what it sends to a dead-letter address without a queue, unless it creates that queue. */
+    private static boolean artemisKeepsDeadLetters(Connection connection, String queue) {
+        Matcher letters = TEXT.matcher(askArtemis(connection, queue, "_AMQ_Attribute", "deadLetterAddress", "[]"));
+        if (!letters.matches()) {
+            return false;
+        }
+        String address = askArtemis(connection, queue, "_AMQ_Attribute", "address", "[]");
+        return CREATES_DEAD_LETTER_QUEUE
+                        .matcher(askResource(
+                                connection, "broker", "_AMQ_OperationName", "getAddressSettingsAsJSON", address))
+                        .find()
+                || askResource(connection, "address." + letters.group(1), "_AMQ_Attribute", "queueNames", "[]")
+                        .matches("\\[\\[\".+");
+    }
+
     private static OptionalLong number(String reply) {
         return reply.matches("\\[\\d+]")
                 ? OptionalLong.of(Long.parseLong(reply.replaceAll("\\D", "")))
@@ -76,9 +95,14 @@ final class Counts {
 
     /** Returns the result as a JSON array, or an empty text if there is none. */
     private static String askArtemis(Connection connection, String queue, String kind, String name, String parameters) {
+        return askResource(connection, "queue." + queue.replaceFirst(".*::", ""), kind, name, parameters);
+    }
+
+    private static String askResource(
+            Connection connection, String resource, String kind, String name, String parameters) {
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Message request = session.createTextMessage(parameters);
-            request.setStringProperty("_AMQ_ResourceName", "queue." + queue.replaceFirst(".*::", ""));
+            request.setStringProperty("_AMQ_ResourceName", resource);
             request.setStringProperty(kind, name);
             return ask(session, session.createQueue("activemq.management"), request) instanceof TextMessage reply
                             && reply.getBooleanProperty("_AMQ_OperationSucceeded")

@@ -12,16 +12,17 @@ import org.jspecify.annotations.Nullable;
 /** Reads the arguments, connects to both systems, and moves one queue after another. */
 public final class MoveBacklog {
     private static final String USAGE =
-            "usage: ngrid-move-backlog [--client DIRECTORY] [--trust-targets] BROKER NODES QUEUE[=NEW_NAME]...";
+            "usage: ngrid-move-backlog [--client DIRECTORY] [--resume] [--trust-targets] BROKER NODES QUEUE[=NEW_NAME]...";
     private static final String HELP = USAGE + """
 
 
             Moves the messages of queues from ActiveMQ or Artemis to NGrid. Stop their producers and consumers first.
-            If it is interrupted, rerun the same command at any time. It keeps its state in the queue ngrid.backlog.
+            If it is interrupted, rerun it with --resume at any time. It keeps its state in the queue ngrid.backlog.
 
               --client DIRECTORY  reads with the broker's own client, from jars such as those in /opt/activemq/lib.
                                   Without it, the command uses AMQP, which is safe only for the messages of AMQP clients.
-                                  The broker converts all others, and can lose some, such as a BlobMessage.
+                                  The broker converts all others, and the command stops where that could lose one.
+              --resume            deletes the originals of the messages that an interrupted run has copied
               --trust-targets     allows NGrid 1.6.0 and older, which cannot refuse a target that discards messages
               BROKER              tcp://old-broker:61616 with --client, or else amqp://old-broker:5672
               NODES               NGrid's AMQP servers, such as amqp://node-1:5672,amqp://node-2:5672
@@ -65,8 +66,7 @@ public final class MoveBacklog {
                 Connection old = connect("the old broker", "BROKER", broker.protocol(), broker::connect)) {
             for (String queue : arguments.queues()) {
                 String[] names = queue.split("=", -1);
-                complete &= new QueueMove(broker, names[0], names[names.length - 1], arguments.trustTargets())
-                        .run(old, ngrid);
+                complete &= new QueueMove(broker, names[0], names[names.length - 1], arguments).run(old, ngrid);
             }
         }
         System.out.println("Check the old broker for scheduled messages: it delivers them only when they are due.");

@@ -22,7 +22,7 @@ final class QueueMove {
     private static final String LOSSLESS = "ngrid.amqp.lossless.";
 
     private final Broker broker;
-    private final boolean trustTargets;
+    private final Arguments arguments;
     private final String source;
     private final String target;
     private final Progress progress;
@@ -33,9 +33,9 @@ final class QueueMove {
 
     private String remedy = "";
 
-    QueueMove(Broker broker, String source, String target, boolean trustTargets) {
+    QueueMove(Broker broker, String source, String target, Arguments arguments) {
         this.broker = broker;
-        this.trustTargets = trustTargets;
+        this.arguments = arguments;
         this.source = source;
         this.target = target;
         progress = new Progress(source.equals(target) ? source : source + " -> " + target);
@@ -110,7 +110,7 @@ final class QueueMove {
             // The user may send to that queue, so a refusal is due to the prefix.
             to.createProducer(to.createQueue(LOSSLESS + Ledger.QUEUE)).close();
         } catch (JMSSecurityException e) {
-            if (!trustTargets) {
+            if (!arguments.trustTargets()) {
                 step(
                         "NGrid cannot guarantee that " + target + " keeps every message",
                         "Upgrade it, or add " + Arguments.TRUST_TARGETS
@@ -168,6 +168,15 @@ final class QueueMove {
             }
             bytes += size;
             boolean known = ledger.add(key);
+            if (known && !key.equals(Ledger.NO_ID) && !arguments.resume()) {
+                // After a rehearsal, the copy may have been purged, and the original would be deleted without one.
+                step(
+                        "An earlier run has not finished",
+                        "If its copies in " + target + " were kept or consumed, add " + Arguments.RESUME
+                                + ". If they were discarded, as after a rehearsal, run ngrid:queue-purge --force "
+                                + Ledger.QUEUE);
+                throw new JMSException("it has copied " + name + ", which the old queue still has");
+            }
             if (!known || key.equals(Ledger.NO_ID)) {
                 possibleDuplicates += known ? 1 : 0;
                 step(
