@@ -182,6 +182,7 @@ class OptionsBelowTheirLevelTest {
         NGridConfig config = Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory)
+                .upgradeSettle(Duration.ZERO)
                 .build();
         NqueueStorageFactory storage = new NqueueStorageFactory();
         NodeDependencies dependencies = new NodeDependencies(
