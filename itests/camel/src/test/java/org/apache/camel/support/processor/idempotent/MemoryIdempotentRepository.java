@@ -16,6 +16,9 @@ public class MemoryIdempotentRepository extends ServiceSupport implements Idempo
             SharedNode.GRID.map("ids-" + UUID.randomUUID(), Codecs.string(), Codecs.string());
     private final IdempotentRepository ngrid = new NGridIdempotentRepository(ids, Duration.ofHours(1));
 
+    /** Camel's tests override only the methods without an exchange, so the calls must pass through those. */
+    private final ThreadLocal<Exchange> adding = new ThreadLocal<>();
+
     public static IdempotentRepository memoryIdempotentRepository() {
         return new MemoryIdempotentRepository();
     }
@@ -34,7 +37,8 @@ public class MemoryIdempotentRepository extends ServiceSupport implements Idempo
 
     @Override
     public boolean add(String key) {
-        return ngrid.add(key);
+        Exchange exchange = adding.get();
+        return exchange == null ? ngrid.add(key) : ngrid.add(exchange, key);
     }
 
     @Override
@@ -54,7 +58,12 @@ public class MemoryIdempotentRepository extends ServiceSupport implements Idempo
 
     @Override
     public boolean add(Exchange exchange, String key) {
-        return ngrid.add(exchange, key);
+        adding.set(exchange);
+        try {
+            return add(key);
+        } finally {
+            adding.remove();
+        }
     }
 
     @Override
