@@ -254,6 +254,7 @@ class SelectorsTest {
         node.changeQueue(stored.withCapacity(5));
 
         assertThat(node.queue(stored.withCapacity(5), Codecs.string())).containsExactly("us");
+        node.changeQueue(stored.with(stored.deliveries().withFilter(EUROPE)));
         DistributedQueue<String> corrected = topic("old").subscribe("invalid", EUROPE);
         topic("old").publish("excluded", US);
         assertThat(corrected).containsExactly("us");

@@ -118,14 +118,16 @@ class ThreeNodesTest {
     }
 
     @Test
-    void existingQueueKeepsItsSettingsUntilChanged() {
+    void declarationOfAnotherNodeAppliesOnce() {
         QueueSettings one = new QueueSettings("agreed", "string", List.of(), 1, FullPolicy.REJECT);
         assertThat(nodes.node(1).queue(one, Codecs.string()).offer("x")).isTrue();
         QueueSettings two = new QueueSettings("agreed", "string", List.of(), 2, FullPolicy.REJECT);
         DistributedQueue<String> queue = nodes.node(2).queue(two, Codecs.string());
-        assertThat(queue.offer("y")).isFalse();
-        nodes.node(3).changeQueue(two);
         assertThat(queue.offer("y")).isTrue();
+        assertThat(queue.poll()).isEqualTo("x");
+        assertThat(nodes.node(3).queue(one, Codecs.string()).offer("x")).isTrue();
+        nodes.node(3).changeQueue(two.withCapacity(3));
+        assertThat(queue.offer("z")).isTrue();
         assertThatThrownBy(() -> nodes.node(2)
                         .queue(QueueSettings.of("agreed", "bytes"), Codecs.bytes())
                         .offer(new byte[1]))

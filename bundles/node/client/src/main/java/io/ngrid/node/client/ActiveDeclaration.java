@@ -207,14 +207,19 @@ final class ActiveDeclaration {
                 report(differences.isEmpty() ? null : source + " differs from the cluster's settings: " + differences);
             }
         }
-        boolean idle;
-        synchronized (this) {
-            idle = inFlight.isDone();
-        }
-        if (idle && created > 0 && (last == null || isOutdated(last, created, state))) {
-            response = null;
+        boolean isDue = created > 0 && (last == null || isOutdated(last, created, state));
+        if (isDue && becomePending(last)) {
             var unused = sendIfPending(); // the next check repeats it after a failure
         }
+    }
+
+    /** Returns false if it is being sent, or has got another response meanwhile. */
+    private synchronized boolean becomePending(@Nullable Response outdated) {
+        if (!inFlight.isDone() || !Objects.equals(response, outdated)) {
+            return false;
+        }
+        response = null;
+        return true;
     }
 
     private boolean isOutdated(Response last, long created, GridState state) {

@@ -72,7 +72,8 @@ public final class NodeDeclarations {
 
             @Override
             public void close() {
-                remove(new Name(added.object), added::equals);
+                // It stays until its last send has ended, so that the next declaration of its source follows that.
+                var unused = added.close().whenComplete((sent, error) -> remove(new Name(added.object), added::equals));
             }
         };
     }

@@ -214,15 +214,15 @@ class ClusterLoaderTest {
                     OfferOptions.NONE.withHeader("region", "eu").withPriority(0).withTimeToLive(Duration.ofHours(2)));
             assertThat(temporary.queue()).hasSize(1);
 
-            assertThat(exported().lines().map(line -> line.replaceAll("'(ttl|age)':'PT[^']+'", "$1")))
+            assertThat(exported().lines().map(line -> line.replaceAll("'(ttl|age|declarations)':'[^']+'", "$1")))
                     .containsExactly(
                             "{'export':2,'queues':1,'topics':1,'maps':0,'producers':0}",
                             "{'queue':'t.s','codec':'string','fullPolicy':'reject','topic':'t','filter':'region=eu','level':"
-                                    + FeatureLevel.LATEST + ",'elements':2}",
+                                    + FeatureLevel.LATEST + ",'elements':2,declarations}",
                             "{'queue':'t.s','element':'a'}",
                             "{'queue':'t.s','element':'b','headers':{'region':'eu'},'priority':0,'timeToLive':'PT2H',ttl}",
                             "{'topic':'t','codec':'string','dedupWindow':'PT1H','level':" + FeatureLevel.LATEST
-                                    + ",'dedupKeys':1}",
+                                    + ",'dedupKeys':1,declarations}",
                             "{'topic':'t','dedupDigest':'00000000-0000-0001-0000-000000000002',age}");
             assertThat(((NodeView) node).backup(directory.resolve("backup"), line -> {}))
                     .contains("queue t.s = 2, queue t.s.dlq = 0, topic t;");
