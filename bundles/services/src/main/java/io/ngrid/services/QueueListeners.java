@@ -6,6 +6,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.ListenerSettings;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -129,7 +130,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         try {
             ClientBundle client = ClientBundle.of(bundle);
             String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
-            ListenerSettings settings = ListenerSettings.of(FrameworkUtil.asMap(reference.getProperties()), source);
+            Map<String, Object> properties = FrameworkUtil.asMap(reference.getProperties());
+            ListenerSettings settings = ListenerSettings.of(properties, source);
             running.source = source;
             running.properties.set(null);
             if (settings.equals(running.settings) || changeConsumer(running, settings)) {
@@ -147,7 +149,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     settings.consumer(),
                     running.listener,
                     source,
-                    declarer(reference, running),
+                    declarer(properties, running),
                     late);
             if (replace(running, settings, consumer::start)) {
                 consumer.awaitSubscription();
@@ -165,9 +167,9 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     }
 
     /** The instances of a factory component differ in their PID. The name of a lambda's class ends with an address, which changes. */
-    private static String declarer(ServiceReference<?> reference, Running running) {
+    private static String declarer(Map<String, Object> properties, Running running) {
         return "listener " + running.listener.getClass().getName().replaceFirst("\\$\\$.*", "") + " "
-                + ConfigFile.text(Objects.requireNonNullElse(reference.getProperty(Constants.SERVICE_PID), ""));
+                + ConfigFile.text(properties.getOrDefault(Constants.SERVICE_PID, ""));
     }
 
     /** Starts a listener whose queue has appeared, and reports one that still waits. */

@@ -8,6 +8,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import java.time.Duration;
+import java.util.List;
 
 /** The service objects that a container injects into a bundle, without an OSGi framework. */
 public final class InjectedServices implements AutoCloseable {
@@ -36,7 +37,7 @@ public final class InjectedServices implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private <S, T> T service(ObjectKind<S> kind, S settings) {
         GridObject<S> object = new GridObject<>(kind, kind.name(settings));
-        object.declare(settings, object.name() + ".cfg");
+        object.declare(new FileVersion<>(settings, List.of(), object.name() + ".cfg", () -> settings, true, true));
         return (T) new GridServiceFactory(object, nodes)
                 .serviceFor(new ClientBundle("shop [7]", getClass().getClassLoader()));
     }

@@ -1,8 +1,8 @@
 package io.ngrid.node;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Codecs;
