@@ -484,8 +484,8 @@ public final class Mutants {
                     "70",
                     "elements expire after half of their time to live",
                     STATE + "queue/QueueState.java",
-                    "Deadlines.roundUp(offered + ttl)",
-                    "Deadlines.roundUp(offered + ttl / 2)"),
+                    "Deadlines.roundUp(start + ttl)",
+                    "Deadlines.roundUp(start + ttl / 2)"),
             Mutant.of(
                     "71",
                     "only the bytes of the offer itself count for the capacity",
