@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Starts and tracks the calls of a {@link CoordinationWorkload} or a {@link DeclarationWorkload}. */
+/** Starts and tracks the calls of a workload. */
 final class CoordinationCalls {
     private record Pending(SimulatedNode node, CompletableFuture<?> call) {}
 
@@ -41,8 +41,7 @@ final class CoordinationCalls {
         track(node, node.client().readIndex(timeoutNanos), onResult, () -> {});
     }
 
-    private <T> void track(
-            SimulatedNode node, CompletableFuture<T> call, Consumer<T> onResult, Runnable onNotExecuted) {
+    <T> void track(SimulatedNode node, CompletableFuture<T> call, Consumer<T> onResult, Runnable onNotExecuted) {
         pending.add(new Pending(node, call.whenComplete((result, error) -> {
             try {
                 if (error == null) {

@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-/** Cases of counters, held entries, events and schedules that the seeds of the build must reach. */
+/** Cases of counters, held entries, events, schedules, declarations and drains that the seeds of the build must reach. */
 public enum CoordinationCase {
     ADDITION_IN_STEP,
     ADDITION_ROLLED_BACK,
@@ -30,5 +30,8 @@ public enum CoordinationCase {
     HANDLE_REWRITTEN,
     HANDLE_REPEATED_UPDATE,
     HANDLE_REPLACED_UNCERTAIN_WRITE,
-    HANDLE_CLOSED_DURING_PUT
+    HANDLE_CLOSED_DURING_PUT,
+    DECLARATION_ROLLED_BACK,
+    DECLARATION_KEPT_COMMAND,
+    DRAINED_AFTER_RETURN
 }

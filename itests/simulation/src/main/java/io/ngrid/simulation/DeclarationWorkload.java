@@ -157,6 +157,11 @@ final class DeclarationWorkload {
         }
         int instance = outdated.get(random.nextInt(outdated.size()));
         deployed[instance] = target;
+        if (!targetApplied && target < versions) {
+            cluster.monitor().reached(CoordinationCase.DECLARATION_ROLLED_BACK);
+        } else if (targetApplied && !Duration.ofHours(target).equals(expected)) {
+            cluster.monitor().reached(CoordinationCase.DECLARATION_KEPT_COMMAND);
+        }
         Duration after = targetApplied ? expected : Duration.ofHours(target);
         targetApplied = true;
         return new Step(node, declare("instance " + instance, target), after);

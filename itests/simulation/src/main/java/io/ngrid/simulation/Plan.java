@@ -196,7 +196,7 @@ record Plan(
         return seed > LAST_SEED_WITHOUT_COORDINATION && hasKeysAndLocks();
     }
 
-    /** Whether declarations and commands change the settings of a queue. */
+    /** Whether declarations and commands change the settings of a queue, and drains return elements. */
     boolean hasDeclarations() {
         return seed > LAST_SEED_WITHOUT_DECLARATIONS && hasKeysAndLocks();
     }

@@ -121,6 +121,7 @@ public final class Simulation {
     private final @Nullable SizeWorkload sizes;
     private final @Nullable CoordinationWorkload coordination;
     private final @Nullable DeclarationWorkload declarations;
+    private final @Nullable DrainWorkload drains;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -181,6 +182,7 @@ public final class Simulation {
                 plan.hasCoordination() && !options.noKeysAndLocks() ? new CoordinationWorkload(cluster, plan) : null;
         declarations =
                 plan.hasDeclarations() && !options.noKeysAndLocks() ? new DeclarationWorkload(cluster, plan) : null;
+        drains = declarations != null ? new DrainWorkload(cluster, plan, recorder) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -282,6 +284,9 @@ public final class Simulation {
         }
         if (declarations != null) {
             declarations.start();
+        }
+        if (drains != null) {
+            drains.start();
         }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
@@ -444,6 +449,9 @@ public final class Simulation {
         if (declarations != null) {
             declarations.stop();
         }
+        if (drains != null) {
+            drains.stop();
+        }
         // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
         // timeout [S5].
         long turns = consumers == null
@@ -459,6 +467,7 @@ public final class Simulation {
                         && (sizes == null || sizes.pending() == 0)
                         && (coordination == null || coordination.pending() == 0)
                         && (declarations == null || declarations.pending() == 0)
+                        && (drains == null || drains.pending() == 0)
                         && (greedy == null || greedy.pending() == 0)
                         && (messaging == null || messaging.pending() == 0));
         if (messaging != null) {

@@ -74,7 +74,8 @@ class SimulationTest {
     @Tag("slow")
     void seedsWithCoordinationPassAndReachEveryCase() {
         assertReached(
-                EnumSet.complementOf(handleCases()),
+                EnumSet.complementOf(
+                        EnumSet.range(CoordinationCase.HANDLE_GAVE_UP, CoordinationCase.DRAINED_AFTER_RETURN)),
                 Plan.LAST_SEED_WITHOUT_COORDINATION + 13,
                 Plan.LAST_SEED_WITHOUT_COORDINATION + 40);
     }
@@ -84,6 +85,15 @@ class SimulationTest {
     @Tag("slow")
     void seedsWithHandlesPassAndReachEveryCase() {
         assertReached(handleCases(), Plan.LAST_SEED_WITHOUT_HANDLES + 114, Plan.LAST_SEED_WITHOUT_HANDLES + 140);
+    }
+
+    @Test
+    @Tag("slow")
+    void seedsWithDeclarationsAndDrainsPassAndReachEveryCase() {
+        assertReached(
+                EnumSet.range(CoordinationCase.DECLARATION_ROLLED_BACK, CoordinationCase.DRAINED_AFTER_RETURN),
+                Plan.LAST_SEED_WITHOUT_DECLARATIONS + 1,
+                Plan.LAST_SEED_WITHOUT_DECLARATIONS + 40);
     }
 
     private static EnumSet<CoordinationCase> handleCases() {

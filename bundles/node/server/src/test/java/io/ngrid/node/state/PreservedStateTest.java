@@ -118,7 +118,7 @@ class PreservedStateTest {
                 nodes.start().all().stream().map(NodeView.class::cast).toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
                 .isEqualTo(
-                        "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, queue sub = 4, topics = 1, map m = 6, producers = 3; "
+                        "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, queue sub = 5, topics = 1, map m = 6, producers = 3; "
                                 + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
         for (NodeView node : cluster) {
             verify(node, Row::online);

@@ -132,12 +132,13 @@ final class PreservedState {
             Envelope.wrap(TestGrid.bytes("behind a delay"), "b", Map.of()),
             Envelope.wrap(TestGrid.bytes("unordered"), null, Map.of("trace", "")));
 
-    /** The bodies of subscription {@code sub}: two of one key in flight, one with a time to live, and one with a high priority. */
+    /** The bodies of subscription {@code sub}: two of one key in flight, one with a time to live, one with a high priority, and a delayed one. */
     static final List<byte[]> PUBLISHED_BODIES = Stream.of(
                     OfferOptions.NONE.withOrderingKey("c"),
                     OfferOptions.NONE.withOrderingKey("c"),
                     OfferOptions.NONE.withPriority(5).withTimeToLive(Duration.ofHours(30)),
-                    OfferOptions.NONE.withPriority(9))
+                    OfferOptions.NONE.withPriority(9),
+                    OfferOptions.NONE)
             .map(options -> Envelope.wrap(TestGrid.bytes("event"), options.withHeader("region", "eu")))
             .toList();
 
@@ -205,7 +206,11 @@ final class PreservedState {
                     "ElementOptions.expires",
                     s -> left(s, subscription(s).record(3).options().expires()),
                     26),
-            new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 0, 0, 0), new Held(0, 0, 0, 1)),
+            new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 1, 0, 0), new Held(0, 1, 0, 1)),
+            same(
+                    "ElementOptions.due",
+                    s -> left(s, subscription(s).record(5).options().due()),
+                    36),
             same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
             same(
                     "GridState.declarations",
@@ -221,7 +226,7 @@ final class PreservedState {
                     "node-1 file"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
-            new Row("GridState.expiry", s -> s.expiry().held(), 8, 5),
+            new Row("GridState.expiry", s -> s.expiry().held(), 9, 6),
             same("GridState.expiry", s -> s.expiry().ordered(), 7),
             same("GridState.expiry", s -> s.expiry().dedupKeys(), 3),
             new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),
@@ -480,7 +485,8 @@ final class PreservedState {
                         .with(DeliverySettings.UNSET.withTopic("t").withFilter(FILTER)),
                 CREATOR));
         for (int i = 0; i < PUBLISHED_BODIES.size(); i++) {
-            grid.run(new QueueAction.OfferWith(TOPIC, PUBLISHED_BODIES.get(i), i == 0 ? OLD_KEY : null, 0));
+            grid.run(new QueueAction.OfferWith(
+                    TOPIC, PUBLISHED_BODIES.get(i), i == 0 ? OLD_KEY : null, i == 4 ? 40 * HOUR : 0));
         }
     }
 
