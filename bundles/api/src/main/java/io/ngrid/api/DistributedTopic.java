@@ -84,7 +84,7 @@ public interface DistributedTopic<E> {
      *
      * <p>The filter applies if the program has changed it, as with {@link NGridNode#queue(QueueSettings, Codec)}. An
      * instance that repeats its filter at each start undoes neither an operator's change nor that of a newer instance.
-     * If a running program subscribes again with another filter, that one always applies.
+     * If a running program replaces its filter while that is in effect, the new one always applies.
      *
      * @param name the name of the subscription
      * @param filter the publications that enter it, or {@link HeaderFilter#ALL}

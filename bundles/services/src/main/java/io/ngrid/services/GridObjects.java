@@ -5,6 +5,7 @@ import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.time.Duration;
 import java.util.Collection;
@@ -175,7 +176,8 @@ final class GridObjects<S> {
                     retryLater();
                     return;
                 }
-                kind.create(node, settings);
+                // The node itself would take the settings for the declaration of a program.
+                kind.create(node instanceof BundleAware aware ? aware.forBundle("") : node, settings);
                 S created = kind.find(node, object.name());
                 if (!settings.equals(created)) { // not applied locally yet, or changed since
                     object.resetProposal();

@@ -72,7 +72,7 @@ class EtcFilesIT {
             Object node = container.service(NODE);
             await().atMost(Timeouts.HANG)
                     .until(() -> call(node, "queues").toString().contains("name=f,"));
-            container.configure("io.ngrid.queue~f", Map.of("name", "f", "capacity", "2"));
+            container.configure("io.ngrid.queue~f", Map.of("name", "f", "capacity", "2", "dead.letters", "other"));
             registerListener(container, Map.of("ngrid.queue", "f", "ngrid.concurrency", "many"));
             Object monitoring = call(container.service(MANAGEMENT), "monitoring");
 

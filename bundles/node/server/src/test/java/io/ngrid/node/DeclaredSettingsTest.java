@@ -244,8 +244,15 @@ class DeclaredSettingsTest {
                 node().topic("news", TEXT).subscribe("some", filter);
                 assertThat(stored("news.some").deliveries().filter()).isEqualTo(filter);
             }
+            assertThat(events("queue-set").subList(0, 4)).allMatch(event -> event.contains("true changed filter"));
             restart();
         }
+        HeaderFilter ofOperator = HeaderFilter.parse("region=uk");
+        node().changeQueue(stored("news.some")
+                .with(stored("news.some").deliveries().withFilter(ofOperator)));
+        node().topic("news", TEXT).subscribe("some", EU);
+        node().topic("news", TEXT).subscribe("some", US);
+        assertThat(stored("news.some").deliveries().filter()).isEqualTo(ofOperator);
     }
 
     @Test

@@ -87,7 +87,7 @@ final class OptionScenarios {
                 .as("the stored headers are intact")
                 .isTrue();
         DistributedQueue<Blob> target = step.queue();
-        queue.admin().move(sequence, target.name());
+        target.admin().deliverNow(queue.admin().move(sequence, target.name()));
         Delivery<Blob> delivery = target.receive(Timeouts.HANG, MAX_LEASE).orElseThrow();
         assertThat(delivery.element()).isEqualTo(element);
         assertThat(delivery.attachment().map(Blob::of)).contains(attachment);

@@ -2,6 +2,7 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
@@ -16,6 +17,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.HeldElement;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Administrative operations that explicitly create, change, delete and inspect queues, topics and maps. */
@@ -46,10 +48,6 @@ public final class CatalogClient {
 
     /** See {@link io.ngrid.api.consumer.BundleAware#ensureSubscription}. */
     public void subscribe(QueueSettings requested) {
-        subscribe(requested, false);
-    }
-
-    private void subscribe(QueueSettings requested, boolean isCommand) {
         client.selectors().check(new CatalogAction.CreateQueue(requested));
         QueueSettings existing = settings(requested.name());
         if (existing == null) {
@@ -74,8 +72,8 @@ public final class CatalogClient {
                     + " topic: choose another name, or make it a subscription with ngrid:queue-set --topic "
                     + to.topic() + " " + existing.name());
         }
-        boolean setsFilter = to.filter() != null
-                && (isCommand || from.topic() == null || client.level() < FeatureLevel.DECLARATIONS);
+        boolean setsFilter =
+                to.filter() != null && (from.topic() == null || client.level() < FeatureLevel.DECLARATIONS);
         QueueSettings changed =
                 existing.with(from.withTopic(to.topic()).withFilter(setsFilter ? to.filter() : from.filter()));
         Action change = new CatalogAction.DefineQueue(changed, true);
@@ -87,24 +85,33 @@ public final class CatalogClient {
     }
 
     /**
-     * Subscribes for a program, whose filter is a declaration [Q57]. If the program has subscribed with another filter in this run, it is
-     * changing the filter on purpose, and the call is a command.
+     * Subscribes for a program, whose filter is a declaration [Q57]. A program that replaces the filter that it has declared in this run, and that
+     * is in effect, changes it on purpose, so that call is a command.
      *
      * @param bundle empty in plain Java
      */
     public void subscribe(QueueSettings requested, String bundle) {
         subscribe(requested);
-        QueueSettings filtered = requested.with(
-                DeliverySettings.UNSET.withFilter(requested.deliveries().filter()));
-        boolean isChange = client.declarations().redeclare(filtered, bundle);
+        HeaderFilter filter = requested.deliveries().filter();
+        QueueSettings filtered = requested.with(DeliverySettings.UNSET.withFilter(filter));
+        QueueSettings previous = client.declarations().redeclare(filtered, bundle);
         RecordedSettings.Lookup queue = new RecordedSettings.Lookup(client, false, requested.name());
         if (client.declarations().isPending(queue)) {
             var unused = ClusterCalls.call(
                     client, 0, remaining -> client.declarations().send(queue), timeoutNanos);
-        } else if (!isChange) {
-            return;
+            client.selectors().awaitKnown(new CatalogAction.CreateQueue(filtered), timeoutNanos);
         }
-        subscribe(requested, isChange); // also waits until the publishers of this node know a new selector
+        QueueSettings stored = previous == null ? null : settings(requested.name());
+        if (previous != null
+                && stored != null
+                && Objects.equals(
+                        stored.deliveries().filter(), previous.deliveries().filter())) {
+            Action change = new CatalogAction.DefineQueue(
+                    stored.with(stored.deliveries().withFilter(filter)), true);
+            client.declarations()
+                    .auditOf(bundle)
+                    .run("queue-set", requested.name(), "changed filter to '" + filter + "'", () -> define(change));
+        }
     }
 
     /** Blocks before a publication if this node has just started, or may not have applied a selector that it has stored. */

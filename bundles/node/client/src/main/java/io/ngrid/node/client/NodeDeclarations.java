@@ -11,6 +11,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.settings.Topics;
+import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,18 +96,23 @@ public final class NodeDeclarations {
     /**
      * Like {@link #declareOpened}, for a call that supersedes the program's previous one with the same keys.
      *
-     * @return whether that call had other values
+     * @return the settings of that call, if they differ
      */
-    synchronized boolean redeclare(QueueSettings settings, String bundle) {
+    synchronized @Nullable QueueSettings redeclare(QueueSettings settings, String bundle) {
         DeclaredObject object = objectOf(settings);
         UUID run = run(program(bundle));
-        boolean superseded = remove(
+        List<ActiveDeclaration> superseded = remove(
                 new Name(object),
                 each -> run.equals(each.declaration.run())
                         && each.declaration.keys().equals(object.keysOfProgram())
                         && !each.object.equals(object));
         declareOpened(settings, bundle);
-        return superseded;
+        return superseded.isEmpty() ? null : ((DeclaredObject.OfQueue) superseded.get(0).object).settings();
+    }
+
+    /** Records the changes of a program in the audit trail. */
+    Audit auditOf(String bundle) {
+        return new Audit(started().audit(), new Actor(program(bundle), Actor.Channel.JAVA));
     }
 
     /** The ID of a bundle changes when it is installed again. */
@@ -161,14 +167,14 @@ public final class NodeDeclarations {
         return added;
     }
 
-    /** Returns whether any declaration was selected. */
-    private synchronized boolean remove(Name name, Predicate<ActiveDeclaration> selected) {
+    /** Returns the selected declarations. */
+    private synchronized List<ActiveDeclaration> remove(Name name, Predicate<ActiveDeclaration> selected) {
         List<ActiveDeclaration> rest = new ArrayList<>(byObject.getOrDefault(name, List.of()));
         List<ActiveDeclaration> removed = rest.stream().filter(selected).toList();
         removed.forEach(ActiveDeclaration::close);
         rest.removeAll(removed);
         byObject.compute(name, (key, all) -> rest.isEmpty() ? null : List.copyOf(rest));
-        return !removed.isEmpty();
+        return removed;
     }
 
     /** Ends the run of a bundle, so that its next start can be an edit or a rollback. */

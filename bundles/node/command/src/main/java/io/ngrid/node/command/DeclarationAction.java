@@ -17,7 +17,7 @@ public sealed interface DeclarationAction extends Action {
         return Footprint.NONE;
     }
 
-    /** Declares settings of a queue or topic. Returns {@link Result.Declared}, or {@link Result.Failed} if its edits are refused. */
+    /** Declares settings of a queue or topic. Returns {@link Result.Declared}, or {@link Result.Failed} if its edits are refused, which changes only the record. */
     record DeclareQueue(QueueSettings settings, Declaration declaration) implements DeclarationAction {
         public DeclareQueue {
             settings = Settings.normalized(settings);

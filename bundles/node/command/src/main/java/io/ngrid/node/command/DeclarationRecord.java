@@ -10,7 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster remembers of the declarations of one queue, topic or map [Q57]. Values are texts that are only compared. Immutable.
+ * What the cluster remembers of the declarations of one queue, topic or map [Q57]. Values are texts that are only compared, and
+ * the empty one stands for a deleted key. Immutable.
  *
  * @param unrecordedBelow a command may have changed the settings below this feature level before the record began; 0 if the record is as
  *     old as its object
@@ -24,7 +25,7 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
      * The history of one key.
      *
      * @param commanded whether a command has changed it
-     * @param applied the declared value that was applied last, or an empty text if that was a deletion; null if none has been
+     * @param applied the declared value that was applied last; null if none has been
      * @param known the values that were declared most recently, the latest one last
      */
     public record History(boolean commanded, @Nullable String applied, List<String> known) {
@@ -37,16 +38,19 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
      * @param run see {@link Declaration#run}
      * @param isFirstRun whether the record has no earlier run of this source
      * @param previous the values of the last earlier run that has declared the key
+     * @param refused the edits that the cluster has refused, and that a retry can still apply
      */
     public record Declarer(
             String name,
             @Nullable UUID run,
             boolean isFirstRun,
             Map<String, List<String>> current,
-            Map<String, List<String>> previous) {
+            Map<String, List<String>> previous,
+            Map<String, String> refused) {
         public Declarer {
             current = sorted(current);
             previous = sorted(previous);
+            refused = sorted(refused);
         }
     }
 
@@ -83,6 +87,7 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
             out.bool(declarer.isFirstRun());
             write(out, declarer.current(), ByteWriter::strings);
             write(out, declarer.previous(), ByteWriter::strings);
+            write(out, declarer.refused(), ByteWriter::string);
         }
     }
 
@@ -110,7 +115,8 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
                                 Declaration.readRun(from),
                                 from.bool(),
                                 read(from, ByteReader::strings),
-                                read(from, ByteReader::strings))));
+                                read(from, ByteReader::strings),
+                                read(from, ByteReader::string))));
     }
 
     private static <V> Map<String, V> read(ByteReader in, Function<ByteReader, V> value) {

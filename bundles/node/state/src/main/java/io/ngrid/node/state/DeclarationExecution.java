@@ -14,7 +14,7 @@ import io.ngrid.spi.settings.SettingsTable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Executes declarations [Q57]. An edit passes the checks of a set command, and one that is refused is not recorded either. */
+/** Executes declarations [Q57]. An edit must pass the checks of a set command. */
 final class DeclarationExecution implements DeclarationAction.Handler {
     private final Execution execution;
     private final CatalogExecution catalog;
@@ -44,9 +44,7 @@ final class DeclarationExecution implements DeclarationAction.Handler {
                 action.declaration(),
                 action.settings());
         Result result = apply(Settings.QUEUE, queue.settings(), decision.settings(), catalog::change);
-        if (result instanceof Result.Declared) {
-            execution.store(execution.declared().withQueue(name, decision.record()));
-        }
+        execution.store(execution.declared().withQueue(name, decision.recordAfter(result)));
         return result;
     }
 
@@ -68,9 +66,7 @@ final class DeclarationExecution implements DeclarationAction.Handler {
                 action.declaration(),
                 action.settings());
         Result result = apply(Settings.MAP, map.settings(), decision.settings(), catalog::change);
-        if (result instanceof Result.Declared) {
-            execution.store(execution.declared().withMap(name, decision.record()));
-        }
+        execution.store(execution.declared().withMap(name, decision.recordAfter(result)));
         return result;
     }
 

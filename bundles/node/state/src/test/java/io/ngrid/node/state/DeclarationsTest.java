@@ -9,6 +9,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.DeclarationRecord;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.spi.FeatureLevel;
@@ -42,7 +43,7 @@ class DeclarationsTest {
      *   <li>{@code open}, {@code create} or {@code old}: a handle, a command or a cluster at level 14 creates the object
      *   <li>{@code file a} or {@code program a}: a declaration; {@code restart a}: the program's next run
      *   <li>{@code set}: a command; {@code recreate}: a deletion and a creation by command; {@code ensure}: a repeated creation
-     *   <li>{@code is}: the expected values
+     *   <li>{@code is}: the expected values; {@code fill} and {@code drain}: five elements arrive or leave; {@code refused}: the step must fail
      * </ul>
      *
      * A value without a key is the time to live, and such a case runs for a queue and for a map.
@@ -78,6 +79,7 @@ class DeclarationsTest {
             a deleted key keeps another node's edit | open 1h; file a 1h; file b 2h; file a; is 2h
             an old node does not undo a deletion | open 1h; file a 1h; file b 1h; file a; file b 1h; file c 1h; is none
             the rollback of a deletion applies | open 1h; file a 1h; file a; file a 1h; is 1h
+            a slow node does not undo a deletion | open; file a; file b; file a 1h; file a; file b 1h; is none
             a file that never had a key leaves it | open 1h; file a 1h; file b; file b; is 1h
             a key that a program omits stays | open 1h; program a 1h; restart a; program a; is 1h
             a key that a program omitted once is no edit | open 1h; program a 1h; set none; restart a; program a; restart a; program a 1h; is none
@@ -94,6 +96,15 @@ class DeclarationsTest {
             an older object resets a deleted key | old 1h; file a 1h; file a; is none
             an older object keeps a value that was not declared | old 7d; file a 1h; file a; is 7d
             each key is compared separately | open 1h capacity=5; file a 1h capacity=5; set capacity=9; file a 2h capacity=5; is 2h capacity=9
+            a refused edit is retried | open; file a 1h; fill; refused file a 2h capacity=2; refused file a 2h capacity=2; drain; file a 2h capacity=2; is 2h capacity=2
+            a refused deletion is retried | open; file a 1h; fill; refused file a capacity=2; drain; file a capacity=2; is none capacity=2
+            a refused rollback is retried | open; file a capacity=2; file a capacity=9; fill; refused file a capacity=2; drain; file a capacity=2; is capacity=2
+            a refused program is retried in its next run | open; fill; refused program a capacity=2; restart a; drain; program a capacity=2; is capacity=2
+            a retry keeps a later command | open; file a; fill; refused file a 1h capacity=2; set 7d capacity=9; drain; file a 1h capacity=2; is 7d capacity=9
+            a retry applies the other keys | open; file a; fill; refused file a 1h capacity=2; set capacity=9; file a 1h capacity=2; is 1h capacity=9
+            a retry keeps a later edit | open; fill; refused file a capacity=2; file b capacity=50; drain; file a capacity=2; is capacity=50
+            a retry keeps the program's later edit | open; fill; refused program a capacity=2; program a capacity=50; drain; program a capacity=2; is capacity=50
+            a refusal does not end the protection | old 7d; fill; file a 1h; refused file a 1h capacity=2; drain; file a 1h capacity=2; is 7d capacity=2
             deleted bounds are reset | open; file a capacity=5 full.policy=drop-oldest; file a; is capacity=none full.policy=reject
             a deleted key with a default is reset | open; file a max.deliveries=3 order=strict; file a; is max.deliveries=20 order=normal
             a deleted topic keeps the subscription | open; file a topic=t filter=k=v; file a; is topic=t filter=k=v
@@ -160,7 +171,8 @@ class DeclarationsTest {
     }
 
     private <S> void run(Kind<S> kind, String step) {
-        assertThat(attempt(kind, step)).as(step).isNotInstanceOf(Result.Failed.class);
+        boolean failed = attempt(kind, step.replaceFirst("^refused ", "")) instanceof Result.Failed;
+        assertThat(failed).as(step).isEqualTo(step.startsWith("refused "));
     }
 
     private <S> Result attempt(Kind<S> kind, String step) {
@@ -182,6 +194,8 @@ class DeclarationsTest {
                 grid.run(kind.open().apply(given));
                 grid.upgradeTo(FeatureLevel.DECLARATIONS);
             }
+            case "fill" -> grid.run(TestGrid.offer("o", "1", "2", "3", "4", "5"));
+            case "drain" -> grid.run(new QueueAction.Clear("o"));
             case "restart" -> runs.merge(words.get(1), 1, Integer::sum);
             case "recreate" -> {
                 grid.run(kind.delete());

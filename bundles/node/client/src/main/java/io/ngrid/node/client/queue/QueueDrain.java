@@ -136,7 +136,7 @@ final class QueueDrain<E> {
         for (int i = 0; i < elements.size(); i++) {
             try {
                 target.add(elements.get(i));
-            } catch (RuntimeException | Error e) { // includes Errors, because these are the only copies of the elements
+            } catch (Throwable e) { // these are the only copies, and other JVM languages throw checked exceptions
                 throw rejected(e, batch, i);
             }
         }

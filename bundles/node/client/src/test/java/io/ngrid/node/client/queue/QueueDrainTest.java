@@ -19,6 +19,7 @@ import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -132,6 +133,24 @@ class QueueDrainTest {
         assertThat(failure.elements()).isEmpty();
         assertThat(target).containsExactly("1", "2");
         assertThat(queue.pollBatch(9)).containsExactly("no", "4", "5", "6");
+    }
+
+    /** Other JVM languages do not declare checked exceptions. */
+    @Test
+    void theRestReturnsAfterACheckedException() {
+        grid.raiseLevel();
+        fillForOnePoll("1", "no", "3");
+
+        DrainException failure =
+                failedDrain(rejecting(() -> QueueDrainTest.<RuntimeException>throwUndeclared(new IOException())));
+
+        assertThat(failure).hasCauseInstanceOf(IOException.class);
+        assertThat(queue.pollBatch(9)).containsExactly("no", "3");
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T extends Throwable> void throwUndeclared(Throwable failure) throws T {
+        throw (T) failure;
     }
 
     @Test

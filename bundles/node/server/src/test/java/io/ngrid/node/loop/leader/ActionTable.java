@@ -125,7 +125,12 @@ final class ActionTable {
             15,
             Map.of("ttl", new DeclarationRecord.History(true, "2h", List.of("1h", "2h"))),
             List.of(new DeclarationRecord.Declarer(
-                    "n", DIGEST, false, Map.of("ttl", List.of("2h")), Map.of("ttl", List.of("1h")))));
+                    "n",
+                    DIGEST,
+                    false,
+                    Map.of("ttl", List.of("2h")),
+                    Map.of("ttl", List.of("1h")),
+                    Map.of("ttl", "3h"))));
 
     static final String TEMPORARY = "temporary:old";
 
