@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -55,6 +56,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         private final ListenerReport properties;
         private final ListenerReport queue;
         private volatile String source = "";
+        private volatile String declarer = "";
         private boolean removed;
 
         /** Starts the consumer of a listener whose queue does not exist yet. Changed only under this object's lock. */
@@ -149,7 +151,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     settings.consumer(),
                     running.listener,
                     source,
-                    declarer(properties, running),
+                    declarer(properties, topic, running),
                     late);
             if (replace(running, settings, consumer::start)) {
                 consumer.awaitSubscription();
@@ -166,10 +168,29 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         }
     }
 
-    /** The instances of a factory component differ in their PID. The name of a lambda's class ends with an address, which changes. */
-    private static String declarer(Map<String, Object> properties, Running running) {
-        return "listener " + running.listener.getClass().getName().replaceFirst("\\$\\$.*", "") + " "
-                + ConfigFile.text(properties.getOrDefault(Constants.SERVICE_PID, ""));
+    /**
+     * Returns a name that a listener keeps across restarts. Listeners that differ in neither their class, their component nor their PID are
+     * numbered, so that one's filter is not taken for an edit of another's.
+     */
+    private synchronized String declarer(
+            Map<String, Object> properties, ListenerSettings.Topic topic, Running running) {
+        String name = String.join(
+                " ",
+                "listener",
+                topic.name() + "." + topic.subscription(),
+                running.listener.getClass().getName().replaceFirst("\\$\\$.*", ""), // a lambda's address changes
+                ConfigFile.text(properties.getOrDefault("component.name", "")),
+                ConfigFile.text(properties.getOrDefault(Constants.SERVICE_PID, "")));
+        Set<String> taken = all.stream()
+                .filter(other -> other != running)
+                .map(other -> other.declarer)
+                .collect(Collectors.toSet());
+        int number = 1;
+        while (taken.contains(name + " " + number)) {
+            number++;
+        }
+        running.declarer = name + " " + number;
+        return running.declarer;
     }
 
     /** Starts a listener whose queue has appeared, and reports one that still waits. */
