@@ -8,6 +8,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.camel.Exchange;
+import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /** The IDs that one repository is processing. Each is a held entry in the map of the IDs, so it ends with this process. Thread-safe. */
@@ -19,8 +22,17 @@ final class Claims {
 
     private static final String PREFIX = "claimed ";
 
-    /** @param exchange the ID of the exchange that has made the claim; empty for a poll */
-    record Claim(HeldEntry<String> entry, String exchange) {}
+    /** @param owner null for a poll */
+    record Claim(HeldEntry<String> entry, @Nullable Owner owner) {}
+
+    /** The exchange that has made a claim, and the latest pass that has run under it. */
+    record Owner(String exchangeId, @Nullable UnitOfWork work, AtomicReference<Passes.Pass> pass) {
+        /** Whether the claim lasts until that exchange has ended, which therefore cannot wait for it. */
+        boolean includes(Exchange exchange) {
+            return exchangeId.equals(exchange.getExchangeId())
+                    || (work != null && work.equals(exchange.getUnitOfWork()));
+        }
+    }
 
     private final DistributedMap<String, String> ids;
     private final Map<String, Claim> held = new ConcurrentHashMap<>();
@@ -36,12 +48,12 @@ final class Claims {
 
     /** Returns null if the key is present. After an exception, any reservation expires. */
     @Nullable
-    Claim tryClaim(String key, String exchange) {
+    Claim tryClaim(String key, @Nullable Owner owner) {
         String value = PREFIX + UUID.randomUUID();
         if (!insert(ids, key, value, Expiry.after(RESERVATION))) {
             return null;
         }
-        Claim claim = new Claim(ids.hold(key, value, LEASE), exchange);
+        Claim claim = new Claim(ids.hold(key, value, LEASE), owner);
         Claim lost = held.put(key, claim);
         if (lost != null) {
             lost.entry().close();
@@ -68,6 +80,12 @@ final class Claims {
     @Nullable
     Claim get(String key) {
         return held.get(key);
+    }
+
+    @Nullable
+    Owner owner(String key) {
+        Claim claim = held.get(key);
+        return claim == null ? null : claim.owner();
     }
 
     /** Ends a claim, and removes its entry unless that was replaced. In an outage, the entry expires instead. Returns whether there was a claim. */

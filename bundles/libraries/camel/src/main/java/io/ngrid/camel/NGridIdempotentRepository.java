@@ -6,8 +6,10 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NotExecutedException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
 import org.apache.camel.Exchange;
@@ -51,6 +53,7 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
     private final Duration maxWait;
     private final Claims claims;
     private final TransactedRoutes transacted;
+    private final Passes passes = new Passes(this);
     private volatile @Nullable CamelContext context;
 
     /**
@@ -81,6 +84,7 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
         context = camel;
         if (!camel.getLifecycleStrategies().contains(transacted)) {
             camel.addLifecycleStrategy(transacted);
+            camel.addLifecycleStrategy(passes);
         }
     }
 
@@ -103,7 +107,7 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
             return false;
         }
         return FilePolls.isCaller()
-                ? claims.tryClaim(key, "") != null
+                ? claims.tryClaim(key, null) != null
                 : Claims.insert(ids, key, "added " + UUID.randomUUID(), Expiry.after(ttl));
     }
 
@@ -112,7 +116,8 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
      *
      * @param exchange the exchange
      * @param id the ID
-     * @return {@code false} if the ID is completed
+     * @return {@code false} if the ID is completed, the same unit of work has already processed it successfully, or the
+     *     exchange is marked for rollback
      * @throws NotExecutedException if the other exchange has not ended within a minute, or the thread is interrupted
      * @throws ConfigurationException if the exchange is transacted
      */
@@ -120,23 +125,39 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
     public boolean add(Exchange exchange, String id) {
         transacted.check(exchange);
         String key = StoredKeys.of(id);
-        Claims.Claim own = claims.get(key);
-        if (own != null && own.exchange().equals(exchange.getExchangeId())) {
-            // An error handler is repeating the work, unless the exchange has come to this ID a second time.
-            return exchange.getMessage().getHeader(Exchange.REDELIVERED, false, Boolean.class);
+        Passes.Pass pass = Passes.take(exchange);
+        if (Passes.isRolledBack(exchange)) { // a consumer that is not eager adds the ID after the work
+            return false;
         }
+        Claims.Owner self =
+                new Claims.Owner(exchange.getExchangeId(), exchange.getUnitOfWork(), new AtomicReference<>(pass));
         long end = System.nanoTime() + maxWait.toNanos();
         for (long pause = 5; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+            Claims.Owner owner = claims.owner(key);
+            if (owner != null && owner.includes(exchange)) {
+                Passes.Pass earlier = Objects.requireNonNull(owner.pass().get());
+                Passes.State state = earlier.state;
+                if (state == Passes.State.SUCCEEDED) {
+                    return false;
+                }
+                // A parallel part of the unit of work waits for a running pass. A nested consumer would wait for
+                // itself.
+                if (state == Passes.State.RUNNING
+                        ? earlier.exchangeId.equals(pass.exchangeId)
+                        : owner.pass().compareAndSet(earlier, pass)) {
+                    return true;
+                }
+            }
             String value = ids.get(key);
             if (Claims.isCompleted(value)) {
                 return false;
             }
             if (FilePolls.isCaller()) { // a read lock, which Camel may release after its exchange
-                return value == null && claims.tryClaim(key, "") != null;
+                return value == null && claims.tryClaim(key, null) != null;
             }
-            Claims.Claim claim = value == null ? claims.tryClaim(key, exchange.getExchangeId()) : null;
+            Claims.Claim claim = value == null ? claims.tryClaim(key, self) : null;
             if (claim != null) {
-                confirmUnlessRemoved(exchange, key, claim);
+                endWithExchange(exchange, key, claim, pass.keepsFailedId);
                 return true;
             }
             if (System.nanoTime() - end >= 0) {
@@ -156,8 +177,11 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
                 + " of the idempotent repository " + ids.name() + " " + when + ". Deliver this copy again later");
     }
 
-    /** With {@code removeOnFailure(false)}, Camel reports no outcome of a failed exchange, and expects its ID to stay. */
-    private void confirmUnlessRemoved(Exchange exchange, String key, Claims.Claim claim) {
+    /**
+     * Ends a claim that Camel has left: that of a rolled-back exchange, or that of a failed one with
+     * {@code removeOnFailure(false)}, whose ID must stay.
+     */
+    private void endWithExchange(Exchange exchange, String key, Claims.Claim claim, boolean keepsFailedId) {
         UnitOfWork work = exchange.getUnitOfWork();
         if (work == null) {
             return;
@@ -165,7 +189,9 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
         work.addSynchronization(new SynchronizationAdapter() {
             @Override
             public void onDone(Exchange done) {
-                if (claim.equals(claims.get(key))) {
+                if (Passes.isRolledBack(done) && !keepsFailedId) {
+                    claims.release(key, claim);
+                } else if (claim.equals(claims.get(key))) {
                     complete(key, claim);
                 }
             }
@@ -211,6 +237,26 @@ public final class NGridIdempotentRepository extends ServiceSupport implements I
             return true;
         }
         return Claims.isCompleted(ids.get(key));
+    }
+
+    /**
+     * Completes an ID, unless the exchange is marked for rollback.
+     *
+     * @param exchange the exchange
+     * @param id the ID
+     * @return {@code false} if the exchange is marked for rollback, or the ID is neither claimed here nor completed
+     */
+    @Override
+    public boolean confirm(Exchange exchange, String id) {
+        if (!Passes.isRolledBack(exchange)) {
+            return confirm(id);
+        }
+        String key = StoredKeys.of(id);
+        Claims.Claim claim = claims.get(key);
+        if (claim != null && (claim.owner() == null || claim.owner().work() == null)) {
+            claims.release(key, claim); // Any other claim ends with its unit of work.
+        }
+        return false;
     }
 
     private void complete(String key, Claims.Claim claim) {

@@ -68,7 +68,7 @@ final class TransactedRoutes extends LifecycleStrategySupport {
     }
 
     /** Uses reflection, because components and processors are in modules on which this one does not depend. Null if there is no such getter. */
-    private static @Nullable Object property(@Nullable Object bean, String getter) {
+    static @Nullable Object property(@Nullable Object bean, String getter) {
         try {
             return bean == null ? null : bean.getClass().getMethod(getter).invoke(bean);
         } catch (ReflectiveOperationException | LinkageError absent) {

@@ -39,15 +39,18 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.ProducerTemplate;
+import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.IdempotentConsumerDefinition;
+import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.support.DefaultExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 
@@ -254,6 +257,95 @@ class IdempotentRepositoryTest {
         camel.start();
 
         send(camel.createProducerTemplate(), "a");
+
+        assertThat(processed).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true,false", "true,true,true", "false,true,false", "false,true,true", "false,false,false"})
+    void aRolledBackExchangeLeavesNoId(boolean eager, boolean removeOnFailure, boolean completionEager)
+            throws Exception {
+        UnaryOperator<IdempotentConsumerDefinition> options = consumer ->
+                consumer.eager(eager).removeOnFailure(removeOnFailure).completionEager(completionEager);
+
+        send(route(options, exchange -> exchange.setRollbackOnly(true)), "a");
+        send(route(options, exchange -> exchange.setRollbackOnlyLast(true)), "b");
+
+        assertThat(ids).isEmpty();
+    }
+
+    @Test
+    void aRolledBackIdStaysWithoutRemoveOnFailure() throws Exception {
+        send(route(consumer -> consumer.removeOnFailure(false), exchange -> exchange.setRollbackOnly(true)), "a");
+
+        assertThat(ids).containsExactly(Map.entry("a", "confirmed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover", "catch", "loop"})
+    void anExchangeThatReturnsAfterAFailureIsProcessed(String retry) throws Exception {
+        ProducerTemplate route = caller(2, routes -> {
+            RouteDefinition in = routes.from("direct:in");
+            switch (retry) {
+                case "failover" -> in.loadBalance().failover(3, false, true).to("direct:work", "direct:work");
+                case "catch" ->
+                    in.doTry()
+                            .to("direct:work")
+                            .doCatch(IOException.class)
+                            .doTry()
+                            .to("direct:work")
+                            .doCatch(IOException.class)
+                            .to("direct:work");
+                default ->
+                    in.loop(3)
+                            .doTry()
+                            .to("direct:work")
+                            .doCatch(IOException.class)
+                            .removeProperties("*")
+                            .removeHeaders("*");
+            }
+        });
+
+        send(route, "a");
+
+        assertThat(processed).containsExactly("a");
+        assertThat(ids.values()).allMatch(Claims::isCompleted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thePartsOfASharedUnitOfWorkAreDeduplicated(boolean parallel) throws Exception {
+        ProducerTemplate route = caller(
+                0,
+                routes -> routes.from("direct:in")
+                        .split(routes.body())
+                        .shareUnitOfWork()
+                        .parallelProcessing(parallel)
+                        .to("direct:work"));
+
+        send(route, "a,b,a");
+
+        assertThat(processed).containsExactlyInAnyOrder("a", "b");
+        assertThat(ids).containsOnly(Map.entry("a", "confirmed"), Map.entry("b", "confirmed"));
+    }
+
+    @Test
+    void anEarlierRedeliveryDoesNotRepeatADuplicate() throws Exception {
+        ProducerTemplate route = caller(
+                0,
+                routes -> routes.from("direct:in")
+                        .errorHandler(routes.defaultErrorHandler()
+                                .maximumRedeliveries(1)
+                                .redeliveryDelay(0))
+                        .process(exchange -> {
+                            if (exchange.getMessage().getHeader(Exchange.REDELIVERED) == null) {
+                                fail(exchange);
+                            }
+                        })
+                        .loop(3)
+                        .to("direct:work"));
+
+        send(route, "a");
 
         assertThat(processed).containsExactly("a");
     }
@@ -507,6 +599,25 @@ class IdempotentRepositoryTest {
                 camel,
                 routes -> options.apply(routes.from("direct:in").idempotentConsumer(routes.body(), store))
                         .process(work));
+        camel.start();
+        return camel.createProducerTemplate();
+    }
+
+    /** Starts a route that calls the consumer {@code direct:work}, whose first attempts fail. */
+    private ProducerTemplate caller(int failures, LambdaRouteBuilder caller) throws Exception {
+        CamelContext camel = context();
+        AtomicInteger attempts = new AtomicInteger();
+        RouteBuilder.addRoutes(camel, caller);
+        RouteBuilder.addRoutes(
+                camel,
+                routes -> routes.from("direct:work")
+                        .idempotentConsumer(routes.body(), repository)
+                        .process(exchange -> {
+                            if (attempts.incrementAndGet() <= failures) {
+                                fail(exchange);
+                            }
+                            record(exchange);
+                        }));
         camel.start();
         return camel.createProducerTemplate();
     }
