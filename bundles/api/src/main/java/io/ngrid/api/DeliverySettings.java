@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster-wide delivery settings of a queue. Each setting may be {@code null}, meaning unset. The default applies
- * to an unset setting until the first application or configuration file that specifies a value sets it.
+ * to an unset setting. A program that leaves one unset does not change it in an existing queue.
  *
  * <p>This record does not gain new components. Newer settings are passed by key through {@link #withOption}.
  *
