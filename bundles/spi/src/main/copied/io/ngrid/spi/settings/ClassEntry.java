@@ -1,6 +1,9 @@
 package io.ngrid.spi.settings;
 
+import java.lang.constant.ClassDesc;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An entry in a class list: {@code com.acme.Order}, or {@code com.acme.Order = com.acme.orders.Order} for a class that
@@ -10,6 +13,8 @@ import java.util.List;
  * @param local the name of the class in this bundle
  */
 public record ClassEntry(String stored, String local) {
+    private static final Pattern ARRAY = Pattern.compile("(\\[+)(?:L(.+);|([ZBCSIJFD]))");
+
     public static ClassEntry of(String entry) {
         int equals = entry.indexOf('=');
         return equals < 0
@@ -24,9 +29,24 @@ public record ClassEntry(String stored, String local) {
         return entries.stream().map(entry -> of(entry).stored()).toList();
     }
 
-    /** Whether both names denote the same class. A nested class may be written with a dot. */
+    /** Whether both names denote the same class. */
     public boolean isStoredAs(String name) {
-        return stored.replace('$', '.').equals(name.replace('$', '.'));
+        return normalized(stored).equals(normalized(name));
+    }
+
+    /**
+     * Returns one spelling for all names of a class. A nested class may be written with a dot, and a program may have
+     * recorded an array in the form of {@link Class#getName}.
+     */
+    public static String normalized(String name) {
+        Matcher array = ARRAY.matcher(name);
+        if (!array.matches()) {
+            return name.replace('$', '.');
+        }
+        String component = array.group(2) != null
+                ? array.group(2)
+                : ClassDesc.ofDescriptor(array.group(3)).displayName();
+        return component.replace('$', '.') + "[]".repeat(array.group(1).length());
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.ngrid.node.client;
 
+import static io.ngrid.spi.settings.ClassEntry.normalized;
+
 import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.settings.ClassEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -75,7 +78,7 @@ record ClassList(
             warnings.accept(missing(object));
             return known;
         }
-        List<String> normalized = known.stream().map(ClassList::normalized).toList();
+        List<String> normalized = known.stream().map(ClassEntry::normalized).toList();
         List<String> resolved = new ArrayList<>(known);
         for (int i = 0; i < registered.size(); i++) {
             String name = normalized(registered.get(i));
@@ -95,7 +98,7 @@ record ClassList(
                 : requested; // the state machine rejects settings that contradict it
     }
 
-    /** Replaces names that differ from the recorded ones only in how a nested class is written. */
+    /** Replaces names that differ from the recorded ones only in how a nested class or an array is written. */
     static List<String> spelledAs(List<String> recorded, List<String> names) {
         List<String> spelled = new ArrayList<>(names);
         for (int i = 0; i < Math.min(recorded.size(), names.size()); i++) {
@@ -110,17 +113,14 @@ record ClassList(
         return entry.contains("=");
     }
 
-    private static String normalized(String name) {
-        return name.replace('$', '.');
-    }
-
     /** Ignores packages, because programs that exchange JSON often have their own copy of a class. */
     private static boolean includes(List<String> names, String type) {
         return names.stream().anyMatch(name -> simpleName(name).equals(simpleName(type)));
     }
 
     private static String simpleName(String name) {
-        return name.substring(normalized(name).lastIndexOf('.') + 1);
+        String normalized = normalized(name);
+        return normalized.substring(normalized.lastIndexOf('.') + 1);
     }
 
     private ConfigurationException otherType(RecordedSettings object, String recorded, String type) {

@@ -255,6 +255,20 @@ class ClassListsTest {
     }
 
     @Test
+    void arrayMayBeRecordedWithItsBinaryName() {
+        grid.raiseLevel();
+        List<String> binary = List.of(Debit.class.getName(), Credit[].class.getName(), int[][].class.getName());
+        Codec<Object> codec = kryo(Debit.class, Credit[].class, int[][].class);
+        queue(QUEUE.withClasses(binary), codec).offer(DEBIT);
+
+        assertThatThrownBy(queue(kryo(Debit.class, Credit[].class, long[][].class))::peek)
+                .hasMessageContaining("would be read as another class");
+        assertThat(queue(codec).peek()).isEqualTo(DEBIT);
+        assertThat(queue(QUEUE.withClasses(binary), codec).poll()).isEqualTo(DEBIT);
+        assertThat(recordedQueue().classes()).isEqualTo(binary);
+    }
+
+    @Test
     void queueWithDataAndNoListWarnsUntilOneIsSet() {
         grid.raiseLevel();
         queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT));
