@@ -104,7 +104,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
             Command command = entry.kind() == EntryKind.COMMAND ? CommandCodec.decode(entry.payload()) : null;
             if (command instanceof Command.Execute execute) {
                 execute.readEmpty().forEach(sequence -> servedAsReads.add(execute.session() + "/" + sequence));
-                checkRetry(entry, execute);
+                checkRetry(entry, execute, before);
             } else if (command instanceof Command.Batch batch) {
                 batch.readEmpty().forEach(sequence -> servedAsReads.add(batch.session() + "/" + sequence));
             } else if (command instanceof Command.DropElements drop) {
@@ -132,11 +132,15 @@ final class StateMonitor implements LogMonitor.CommitListener {
         }
     }
 
-    /** A leader has applied all entries of earlier epochs, so it must not append their bodies again [S3]. */
-    private void checkRetry(LogEntry entry, Command.Execute execute) {
+    /**
+     * A leader has applied all entries of earlier epochs, so it must not append their bodies again [S3]. The state forgets what a
+     * closed session has settled, and rejects its writes instead.
+     */
+    private void checkRetry(LogEntry entry, Command.Execute execute, GridState before) {
         monitor.require(
                 execute.action().bytes() < 1_000
                         || !lostStates.isEmpty()
+                        || before.sessionOwner(execute.session()) == null
                         || !stateAtEpochStart.isSettled(execute.session(), execute.sequence()),
                 "[S3]",
                 () -> "entry " + entry.index() + " repeats the body of a write that an earlier epoch has settled");
