@@ -187,7 +187,13 @@ public final class NodeDeclarations {
 
     /** Whether the cluster has yet to respond to a declaration of a queue, topic or map. */
     boolean isPending(RecordedSettings.Lookup object) {
-        return of(object).stream().anyMatch(ActiveDeclaration::isPending);
+        List<ActiveDeclaration> all = of(object);
+        for (int i = 0; i < all.size(); i++) { // without a stream, because this runs for each atomic part
+            if (all.get(i).isPending()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Sends the pending declarations of an object that exists, one after another. */
