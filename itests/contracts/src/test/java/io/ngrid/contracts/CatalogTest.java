@@ -43,7 +43,7 @@ class CatalogTest extends Contract {
     }
 
     @Case(node = "queue(QueueSettings,Codec) topic(TopicSettings,Codec) map(MapSettings,Codec,Codec)")
-    void settingsOfAHandleDoNotReplaceExistingOnes() {
+    void newSettingsOfAHandleApplyAndRepeatedOnesDoNot() {
         QueueSettings ofQueue = QueueSettings.of(name, "custom").withCapacity(1);
         TopicSettings ofTopic = TopicSettings.of(name, "string").withDedupWindow(HOUR);
         MapSettings ofMap = MapSettings.of(name, "string", "string").withTtl(HOUR);
@@ -55,17 +55,20 @@ class CatalogTest extends Contract {
         assertThat(node.queueSettings(name).orElseThrow().codec()).isEqualTo("custom");
         assertThat(node.topics()).containsExactly(ofTopic);
         assertThat(node.maps()).containsExactly(ofMap);
-        assertThat(node.queue(ofQueue.withCapacity(2), Codecs.string()).offer("b"))
-                .isFalse();
+        assertThat(node.queue(ofQueue, Codecs.string()).offer("b")).isFalse();
+        assertThat(node.queue(ofQueue.withCapacity(3), Codecs.string()).offer("b"))
+                .isTrue();
+        assertThat(node.queue(ofQueue, Codecs.string()).offer("c")).isTrue();
         assertAllThrow(
                 ConfigurationException.class,
                 node.map(MapSettings.of(name, "string", "custom"), Codecs.string(), Codecs.string())::size);
 
         MapSettings longer = ofMap.withTtl(HOUR.multipliedBy(2));
         node.map(longer, Codecs.string(), Codecs.string()).put("k", "b");
-        node.createMap(longer);
+        node.map(ofMap, Codecs.string(), Codecs.string()).put("k", "c");
+        node.createMap(ofMap);
         node.catchUp();
-        assertThat(node.maps()).containsExactly(ofMap);
+        assertThat(node.maps()).containsExactly(longer);
     }
 
     @Case(node = "createQueue(QueueSettings) changeQueue(QueueSettings) queueSettings(String)")
