@@ -62,6 +62,7 @@ class MonitorWaitsTest {
             "AmqpComponent.updated",
             "DeclaredFiles.deleted",
             "DeclaredFiles.recheck",
+            "DeclaredFiles.settle",
             "DeclaredFiles.updated",
             "IgnoredFiles.update",
             "JmsComponent$NamedFiles.updated",

@@ -1,5 +1,7 @@
 package io.ngrid.node.command;
 
+import static java.util.Collections.emptyMap;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param declarers ordered by their latest declaration, the most recent one last
  */
 public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, List<Declarer> declarers) {
-    public static final DeclarationRecord EMPTY = new DeclarationRecord(0, Map.of(), List.of());
+    public static final DeclarationRecord EMPTY = new DeclarationRecord(0, emptyMap(), List.of());
 
     /**
      * The history of one key.
@@ -61,7 +63,7 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
 
     /** Equal records must have equal bytes. */
     private static <V> Map<String, V> sorted(Map<String, V> map) {
-        return map.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(map));
+        return map.isEmpty() ? emptyMap() : Collections.unmodifiableMap(new TreeMap<>(map));
     }
 
     public History history(String key) {

@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import static java.util.Collections.emptyMap;
+
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeclarationRecord.Declarer;
@@ -158,13 +160,13 @@ public final class DeclarationRules {
                 }
                 // A run of a program may end before it has opened all its handles.
                 Map<String, List<String>> previous =
-                        new HashMap<>(declaration.isComplete() ? Map.of() : known.previous());
+                        new HashMap<>(declaration.isComplete() ? emptyMap() : known.previous());
                 previous.putAll(known.current());
-                Map<String, String> refused = declaration.isComplete() ? Map.of() : known.refused();
-                return new Declarer(known.name(), declaration.run(), false, Map.of(), previous, refused);
+                Map<String, String> refused = declaration.isComplete() ? emptyMap() : known.refused();
+                return new Declarer(known.name(), declaration.run(), false, emptyMap(), previous, refused);
             }
         }
-        return new Declarer(declaration.declarer(), declaration.run(), true, Map.of(), Map.of(), Map.of());
+        return new Declarer(declaration.declarer(), declaration.run(), true, emptyMap(), emptyMap(), emptyMap());
     }
 
     private static boolean isEdit(History history, Declarer declarer, String key, String value) {
