@@ -52,13 +52,14 @@ class SimulationTest {
                         .isNull());
     }
 
-    /** Runs only as many seeds as it takes. */
+    /** Runs only as many seeds as it takes, beginning with one that reaches the rarest case. */
     @Test
     @Tag("slow")
     void seedsWithTopicsPassAndReachEveryCase() {
         Set<MessagingCase> missing = EnumSet.complementOf(DeliveryLimitsTest.CASES);
-        for (long seed = 26_001; seed <= 26_200 && !missing.isEmpty(); seed++) {
-            if (Plan.of(seed, Options.any()).hasMessaging()) {
+        LongStream seeds = LongStream.concat(LongStream.of(26_671), LongStream.rangeClosed(26_001, 26_200));
+        for (long seed : seeds.toArray()) {
+            if (!missing.isEmpty() && Plan.of(seed, Options.any()).hasMessaging()) {
                 Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
                 assertThat(outcome.rule())
                         .as("seed %d: %s", seed, outcome.message())
