@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Serializes a collection as a sequence of elements. */
@@ -28,6 +29,9 @@ final class ElementsSerializer extends Serializer<Collection<?>> {
 
     @Override
     public void write(Kryo kryo, Output output, Collection<?> collection) {
+        if (WrappedKeys.isWrapper(collection) && collection instanceof Set<?> set) {
+            WrappedKeys.check(set, set);
+        }
         write(kryo, output, collection, sorted);
     }
 

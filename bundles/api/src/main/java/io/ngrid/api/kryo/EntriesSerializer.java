@@ -25,6 +25,9 @@ final class EntriesSerializer extends Serializer<Map<?, ?>> {
 
     @Override
     public void write(Kryo kryo, Output output, Map<?, ?> map) {
+        if (WrappedKeys.isWrapper(map)) {
+            WrappedKeys.check(map, map.keySet());
+        }
         write(kryo, output, map, sorted);
     }
 

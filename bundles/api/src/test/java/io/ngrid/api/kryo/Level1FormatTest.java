@@ -9,6 +9,7 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.DayOfWeek;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -230,6 +231,26 @@ class Level1FormatTest {
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("comparator")
                 .hasMessageContaining("use the natural order");
+    }
+
+    @Test
+    void aWrapperThatHidesAComparatorIgnoringCaseIsRejected() {
+        TreeMap<String, Integer> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.put("Accept", 1);
+        for (Object wrapper :
+                List.of(Collections.unmodifiableMap(headers), Collections.synchronizedSet(headers.keySet()))) {
+            assertThatThrownBy(() -> codec.encode(wrapper, 1))
+                    .isInstanceOf(CodecException.class)
+                    .hasMessageContaining("letter case");
+        }
+        assertThat(roundTrip(Collections.unmodifiableSortedMap(headers)).get("accept"))
+                .isEqualTo(1);
+
+        TreeMap<String, Integer> days = new TreeMap<>(Comparator.comparing(DayOfWeek::valueOf));
+        days.put("MONDAY", 1);
+        for (Map<String, Integer> exact : List.of(days, Map.of("a", 1, "A", 2))) {
+            assertThat(roundTrip(Collections.unmodifiableMap(exact))).isEqualTo(exact);
+        }
     }
 
     @Test

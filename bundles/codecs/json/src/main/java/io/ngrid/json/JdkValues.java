@@ -10,9 +10,11 @@ import java.net.URI;
 import java.net.URL;
 import java.text.Collator;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Properties;
@@ -191,6 +193,36 @@ final class JdkValues {
 
     private static boolean hasUpperCase(@Nullable String text) {
         return text != null && !text.equals(text.toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether a map or set finds a key in another letter case, and its copy does not. A wrapper hides its comparator, so only a lookup shows this. */
+    static boolean losesOtherCase(Object original, Object copy) {
+        if (original.getClass().getNestHost() != Collections.class) {
+            return false;
+        }
+        for (Object key : keys(copy)) {
+            if (!(key instanceof String text)) {
+                return false;
+            }
+            String upper = text.toUpperCase(Locale.ROOT);
+            String other = upper.equals(text) ? text.toLowerCase(Locale.ROOT) : upper;
+            if (!other.equals(text)) {
+                return finds(keys(original), other) && !keys(copy).contains(other);
+            }
+        }
+        return false;
+    }
+
+    private static boolean finds(Set<?> keys, String key) {
+        try {
+            return keys.contains(key);
+        } catch (RuntimeException e) { // a comparator may accept only certain strings
+            return false;
+        }
+    }
+
+    private static Set<?> keys(Object container) {
+        return container instanceof Map<?, ?> map ? map.keySet() : container instanceof Set<?> set ? set : Set.of();
     }
 
     /** Whether a comparator finds unequal strings equal, so that a copy without it would answer lookups differently. */

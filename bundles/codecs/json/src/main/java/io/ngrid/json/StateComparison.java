@@ -192,7 +192,9 @@ final class StateComparison {
                 : a instanceof Collection<?> x && JdkValues.isHeap(x)) {
             return Difference.ofOrder(a);
         }
-        if (order == null && JdkValues.ignoresSpelling(JdkValues.order(a))) {
+        if (order == null
+                && (JdkValues.ignoresSpelling(JdkValues.order(a))
+                        || (content == null && JdkValues.losesOtherCase(a, b)))) {
             return Difference.of("its lookups would no longer ignore letter case or accents; store normalized keys in"
                     + " a plain collection, or apply the comparator in the constructor or setter");
         }

@@ -37,6 +37,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
@@ -475,6 +476,9 @@ class RoundTripTest {
         Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         values.put("Accept", "text/plain");
         assertRejected(new Headers(values), "at /values", "letter case");
+        assertRejected(new Headers(Collections.unmodifiableMap(values)), "at /values", "letter case");
+        Map<String, String> bothCases = Collections.unmodifiableMap(Map.of("a", "1", "A", "2"));
+        assertThat(copy(new Headers(bothCases)).values()).isEqualTo(bothCases);
         Map<String, String> reversed = new TreeMap<>(Comparator.reverseOrder());
         reversed.putAll(Map.of("a", "1", "b", "2"));
         assertThat(copy(new Headers(reversed)).values().keySet()).containsExactly("b", "a");
