@@ -3,6 +3,7 @@ package io.ngrid.management.operations;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.ClassEntry;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.SettingException;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and writes the settings of queues, topics and maps as text, with the keys of their configuration files. */
 public final class SettingsText {
@@ -113,7 +115,13 @@ public final class SettingsText {
     /** Applications may have appended to a class list, and a nested class has two spellings. */
     private static boolean satisfies(Setting<?, ?> setting, String existing, String requested) {
         return setting.role() == Role.CLASSES
-                ? (existing + ", ").replace('$', '.').startsWith((requested + ", ").replace('$', '.'))
+                ? normalized(existing).startsWith(normalized(requested))
                 : existing.equals(requested);
+    }
+
+    private static String normalized(String classes) {
+        return Stream.of(classes.split(", "))
+                .map(name -> ClassEntry.normalized(name) + ", ")
+                .collect(Collectors.joining());
     }
 }
