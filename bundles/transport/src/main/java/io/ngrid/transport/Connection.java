@@ -310,7 +310,8 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                         handshake,
                         expected,
                         mesh.handshakeOf(handshake.node().id()),
-                        mesh.isAlive(handshake.node().id()));
+                        mesh.isAlive(handshake.node().id()),
+                        isPrivate());
         remoteHandshake = handshake;
         String mismatch = verifier.verifyClaimed(Mesh.reachable(this));
         if (mismatch != null) {
@@ -348,15 +349,24 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         if (!self) {
             mesh.agreed(this);
         } else if (dialer != null) {
-            mesh.connectedToSelf(dialer, handshake.member());
+            mesh.connectedToSelf(dialer, this);
             close("connected to self");
         }
+    }
+
+    /** Whether the peer must have this node's cluster ID, and must therefore not learn it from a refusal. */
+    private boolean isPrivate() {
+        return (dialer == null || dialer.configured() == null) && mesh.isPrivate();
     }
 
     private void refuse(Handshake ours, HandshakeCheck.Rejection verdict) {
         Handshake other = remoteHandshake;
         write(new Refused(
-                verdict.kind(), ours.node().id(), ours.identity().cluster(), ours.voterIds(), verdict.reason()));
+                verdict.kind(),
+                ours.node().id(),
+                isPrivate() ? null : ours.identity().cluster(),
+                ours.voterIds(),
+                verdict.reason()));
         stage = Stage.CLOSED; // the peer closes on REFUSED; the deadline covers a peer that never reads it
         if (verdict.kind() == Refusal.Kind.REMOVED) {
             LOG.info("refused: {}", verdict.reason());
@@ -494,6 +504,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     @Nullable
     InetAddress remoteAddress() {
         return channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress() : null;
+    }
+
+    Route route(Dialer by) {
+        return new Route(
+                ((InetSocketAddress) channel.localAddress()).getAddress(),
+                ((InetSocketAddress) channel.remoteAddress()).getAddress(),
+                by.isOneOfSeveral());
     }
 
     String remoteHost() {

@@ -4,6 +4,10 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.transport.AddressKind;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import shaded.io.ngrid.transport.netty.util.concurrent.Future;
@@ -36,6 +40,10 @@ final class Dialer {
     private @Nullable Future<?> timer;
     private @Nullable NodeId node;
     private @Nullable Member reported;
+    private AddressKind kind = AddressKind.UNCONFIRMED;
+    private boolean leadsBackIndirectly;
+    private int turn = -1;
+    private boolean isOneOfSeveral;
     private boolean verified;
     private boolean self;
     private boolean abandoned;
@@ -113,6 +121,29 @@ final class Dialer {
         return configured == null ? node : configured.id();
     }
 
+    /** What the last handshake has shown about this configured address. */
+    AddressKind kind() {
+        return kind;
+    }
+
+    /** Chooses the address for an attempt. Those of the preferred IP version take turns, because they may belong to different nodes. */
+    InetSocketAddress choose(List<InetAddress> addresses) {
+        List<InetAddress> candidates = addresses.stream()
+                .filter(addresses.get(0).getClass()::isInstance)
+                .distinct()
+                .toList();
+        isOneOfSeveral = candidates.size() > 1;
+        if (!plaintextNext) {
+            turn++;
+        }
+        return new InetSocketAddress(candidates.get(Math.floorMod(turn, candidates.size())), port);
+    }
+
+    /** Whether the last attempt had a choice of addresses. */
+    boolean isOneOfSeveral() {
+        return isOneOfSeveral;
+    }
+
     /** Records a TLS failure. The next attempt uses plaintext if that is allowed. */
     void tlsFailed() {
         plaintextNext = true;
@@ -133,14 +164,18 @@ final class Dialer {
     /**
      * Records a successful handshake.
      *
-     * @return whether the member at this address is new to the listener
+     * @return whether the member at this address, or the kind of the address, is new to the listener
      */
-    boolean onHandshake(Member member, boolean isSelf) {
+    boolean onHandshake(Member member, boolean isSelf, AddressKind seen) {
         if (configured == null) {
             abandoned = !member.node().equals(node);
             return false;
         }
-        boolean changed = !member.equals(reported);
+        // A load balancer shows only on the connections that it leads back, so the next one must not hide it again.
+        leadsBackIndirectly |= seen == AddressKind.SHARED && !isOneOfSeveral;
+        AddressKind current = leadsBackIndirectly ? AddressKind.SHARED : seen;
+        boolean changed = !member.equals(reported) || current != kind;
+        kind = current;
         node = member.node();
         reported = member;
         verified = true;

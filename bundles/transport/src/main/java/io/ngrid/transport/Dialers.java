@@ -4,7 +4,9 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.LocalIdentity;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,6 +115,16 @@ final class Dialers {
         forEach(Dialer::cancel);
     }
 
+    /** Whether a configured address is another node's. One that may be this node's counts only after another node has answered there. */
+    boolean listsAnotherNode() {
+        return configured.stream().anyMatch(dialer -> {
+            InetAddress fixed = Route.fixedAddress(dialer.host());
+            return dialer.node() == null
+                    ? dialer.port() != local.port() || (fixed != null && !fixed.equals(local.listening()))
+                    : !local.node().equals(dialer.node());
+        });
+    }
+
     /** Whether every configured address has responded. */
     boolean allVerified() {
         return configured.stream().allMatch(Dialer::isVerified);
@@ -125,6 +137,9 @@ final class Dialers {
             return false;
         }
         if (dialer.configured() != null) {
+            if (mayLeadToCluster(dialer)) {
+                return true;
+            }
             // Two nodes can have one ID until an operator renames one, so the ID alone does not identify the node here.
             return !dialer.isSelf() && !(reached != null && dialer.isVerifiedAs(reached));
         }
@@ -133,6 +148,14 @@ final class Dialers {
                 && learned.get(node) == dialer
                 && configured.stream()
                         .noneMatch(other -> !other.isSelf() && other.leadsTo(dialer.host(), dialer.port()));
+    }
+
+    /** Whether the next attempt may reach another node than the last one, and this node still has to find its cluster. */
+    private boolean mayLeadToCluster(Dialer dialer) {
+        return dialer.isVerified()
+                && !dialer.kind().isCertain()
+                && ((dialer.isSelf() && dialer.kind() == AddressKind.SHARED)
+                        || local.identity().cluster() == null);
     }
 
     /** The maximum backoff. It is short for voters, and for addresses that may belong to one. */

@@ -4,6 +4,7 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.TransportListener;
@@ -41,8 +42,8 @@ final class GuardedListener implements TransportListener {
     }
 
     @Override
-    public void resolved(PeerAddress address, Member member) {
-        guarded(() -> listener.resolved(address, member));
+    public void resolved(PeerAddress address, Member member, AddressKind kind) {
+        guarded(() -> listener.resolved(address, member, kind));
     }
 
     @Override

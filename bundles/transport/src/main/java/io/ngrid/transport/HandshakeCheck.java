@@ -38,6 +38,7 @@ final class HandshakeCheck {
      * @param expected the configured node ID for the peer's address, or null
      * @param connected the handshake of the open connection to the same node ID, or null
      * @param isAlive whether that connection has recently received data
+     * @param isPrivate whether only a node with this node's cluster ID may connect
      * @return the reason to reject the peer, or null to accept it
      */
     static @Nullable Rejection check(
@@ -45,7 +46,8 @@ final class HandshakeCheck {
             Handshake theirs,
             @Nullable NodeId expected,
             @Nullable Handshake connected,
-            boolean isAlive) {
+            boolean isAlive,
+            boolean isPrivate) {
         if (theirs.maxVersion() < ours.minVersion() || theirs.minVersion() > ours.maxVersion()) {
             return new Rejection(
                     Refusal.Kind.VERSION,
@@ -67,7 +69,7 @@ final class HandshakeCheck {
                     "cluster name mismatch: %s belongs to '%s', %s to '%s'"
                             .formatted(name(ours), ours.cluster(), name(theirs), theirs.cluster()));
         }
-        Rejection identity = checkNode(ours, theirs, expected, connected, isAlive);
+        Rejection identity = checkNode(ours, theirs, expected, connected, isAlive, isPrivate);
         if (identity == null) {
             identity = checkStorage(ours.identity(), theirs);
         }
@@ -112,7 +114,8 @@ final class HandshakeCheck {
             Handshake theirs,
             @Nullable NodeId expected,
             @Nullable Handshake connected,
-            boolean isAlive) {
+            boolean isAlive,
+            boolean isPrivate) {
         LocalIdentity local = ours.identity();
         LocalIdentity remote = theirs.identity();
         if (local.cluster() != null
@@ -130,7 +133,7 @@ final class HandshakeCheck {
                     "cluster ID mismatch: %s belongs to %s%s, %s to %s%s. If one of the two clusters is obsolete, stop its node, set its data directory aside, and start it: it joins the other cluster as a learner"
                             .formatted(
                                     name(ours),
-                                    local.cluster(),
+                                    isPrivate ? "a cluster of its own" : local.cluster(),
                                     local.provisional() ? " (provisional)" : "",
                                     name(theirs),
                                     remote.cluster(),
@@ -142,6 +145,16 @@ final class HandshakeCheck {
                     Refusal.Kind.DUPLICATE_NODE_ID,
                     "two nodes are called %s: one at %s, the other at %s; give one of them another node.id"
                             .formatted(node, address(ours), address(theirs)));
+        }
+        if (isPrivate && (local.cluster() == null || remote.cluster() == null)) {
+            return new Rejection(
+                    Refusal.Kind.CLUSTER_ID,
+                    "%s has no TLS and lists no other node, so it does not admit %s. To join them, add %s to peers on %s. To admit any node as a learner, set up TLS, or set insecure = true there"
+                            .formatted(
+                                    name(ours),
+                                    node,
+                                    address(theirs),
+                                    ours.node().id()));
         }
         if (expected != null && !node.equals(expected)) {
             return unexpected(ours, theirs, expected);

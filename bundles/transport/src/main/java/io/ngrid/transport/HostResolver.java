@@ -1,8 +1,8 @@
 package io.ngrid.transport;
 
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -22,15 +22,15 @@ final class HostResolver {
         workers = new WorkerPool(node, "lookup", THREADS, threads);
     }
 
-    /** Resolves a host. Fails with {@link RejectedExecutionException} if no thread is available. */
-    CompletableFuture<InetSocketAddress> resolve(String host, int port) {
+    /** Returns all addresses of a host. Fails with {@link RejectedExecutionException} if no thread is available. */
+    CompletableFuture<List<InetAddress>> resolve(String host) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
-        CompletableFuture<InetSocketAddress> found = new CompletableFuture<>();
+        CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
         if (literal != null) {
-            complete(found, host, literal, port);
+            complete(found, host, literal);
         } else {
             try {
-                workers.execute(() -> complete(found, host, null, port));
+                workers.execute(() -> complete(found, host, null));
             } catch (RejectedExecutionException e) {
                 found.completeExceptionally(e);
             }
@@ -38,12 +38,12 @@ final class HostResolver {
         return found;
     }
 
-    private static void complete(
-            CompletableFuture<InetSocketAddress> found, String host, byte @Nullable [] literal, int port) {
+    private static void complete(CompletableFuture<List<InetAddress>> found, String host, byte @Nullable [] literal) {
         try {
-            InetAddress address =
-                    literal == null ? InetAddress.getByName(host) : InetAddress.getByAddress(host, literal);
-            found.complete(new InetSocketAddress(address, port));
+            found.complete(
+                    literal == null
+                            ? List.of(InetAddress.getAllByName(host))
+                            : List.of(InetAddress.getByAddress(host, literal)));
         } catch (UnknownHostException | OutOfMemoryError e) {
             found.completeExceptionally(e);
         }

@@ -6,6 +6,7 @@ import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.TransportOptions;
 import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.PeerUpdate;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.UUID;
 import shaded.io.ngrid.transport.netty.channel.EventLoop;
@@ -14,6 +15,7 @@ import shaded.io.ngrid.transport.netty.channel.EventLoop;
  * The local end of every connection.
  *
  * @param options the settings
+ * @param listening the bound IP address
  * @param port the bound port
  * @param instance a random ID, new for each start
  * @param timing the timeouts
@@ -21,7 +23,13 @@ import shaded.io.ngrid.transport.netty.channel.EventLoop;
  * @param security the TLS policy
  */
 record LocalEndpoint(
-        TransportOptions options, int port, UUID instance, Timing timing, EventLoop loop, SecurityPolicy security) {
+        TransportOptions options,
+        InetAddress listening,
+        int port,
+        UUID instance,
+        Timing timing,
+        EventLoop loop,
+        SecurityPolicy security) {
     NodeId node() {
         return options.node();
     }

@@ -8,6 +8,7 @@ import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.TransportListener;
@@ -236,8 +237,16 @@ final class Mesh {
                                 .noneMatch(open -> open != null && address.equals(open.remoteAddress())));
     }
 
-    void connectedToSelf(Dialer dialer, Member self) {
-        met(dialer, self, true);
+    /** Whether this node admits only nodes that have its cluster ID: nothing else keeps the machine's other users from a single node [M2]. */
+    boolean isPrivate() {
+        return security().tls() == null
+                && !options().insecure()
+                && !dialers.listsAnotherNode()
+                && local.identity().voterIds().stream().allMatch(local.node()::equals);
+    }
+
+    void connectedToSelf(Dialer dialer, Connection connection) {
+        met(dialer, connection, true);
     }
 
     /**
@@ -247,7 +256,7 @@ final class Mesh {
     void agreed(Connection connection) {
         Dialer dialer = connection.dialer();
         if (dialer != null) {
-            met(dialer, connection.member(), false);
+            met(dialer, connection, false);
             PeerState peer = peer(connection);
             if (local.decidesFor(peer.id())) {
                 decide(peer, connection, 0);
@@ -503,10 +512,15 @@ final class Mesh {
         forEachOpen(open -> open.close(reason));
     }
 
-    private void met(Dialer dialer, Member member, boolean self) {
+    private void met(Dialer dialer, Connection connection, boolean self) {
         PeerAddress address = dialer.configured();
-        if (dialer.onHandshake(member, self) && address != null) {
-            listener.resolved(address, member);
+        NodeInfo node = connection.remoteHandshake().node();
+        Route.Target target = new Route.Target(
+                node.host(), self ? local.listening() : Route.fixedAddress(node.host()), node.port(), self);
+        AddressKind kind =
+                address == null ? AddressKind.EXACT : connection.route(dialer).classify(address, target);
+        if (dialer.onHandshake(connection.member(), self, kind) && address != null) {
+            listener.resolved(address, connection.member(), dialer.kind());
         }
     }
 

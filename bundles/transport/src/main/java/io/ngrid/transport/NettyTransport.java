@@ -150,7 +150,8 @@ final class NettyTransport implements Transport {
         running = started;
         SecurityPolicy policy = SecurityPolicy.of(options, tls);
 
-        LocalEndpoint local = new LocalEndpoint(options, started.port(), UUID.randomUUID(), timing, loop, policy);
+        LocalEndpoint local = new LocalEndpoint(
+                options, address.getAddress(), started.port(), UUID.randomUUID(), timing, loop, policy);
         Mesh created = new Mesh(
                 local,
                 new SplittableRandom(),
@@ -253,9 +254,9 @@ final class NettyTransport implements Transport {
     }
 
     private void dial(Running run, Dialer dialer) {
-        resolve(run, dialer.host(), dialer.port(), (address, failure) -> {
+        resolve(run, dialer.host(), (addresses, failure) -> {
             if (failure == null) {
-                connect(run, address, new PipelineInitializer(dialer, null), dialer::ended);
+                connect(run, dialer.choose(addresses), new PipelineInitializer(dialer, null), dialer::ended);
             } else {
                 if (failure instanceof UnknownHostException && hasDescriptors()) {
                     reportHostProblem(
@@ -269,10 +270,10 @@ final class NettyTransport implements Transport {
     }
 
     /** Looks a host up, and continues on the I/O thread. */
-    private void resolve(Running run, String host, int port, BiConsumer<InetSocketAddress, @Nullable Throwable> next) {
-        var unused = run.lookup().resolve(host, port).whenComplete((address, failure) -> {
+    private void resolve(Running run, String host, BiConsumer<List<InetAddress>, @Nullable Throwable> next) {
+        var unused = run.lookup().resolve(host).whenComplete((addresses, failure) -> {
             try {
-                run.loop().execute(guarded(() -> next.accept(address, failure)));
+                run.loop().execute(guarded(() -> next.accept(addresses, failure)));
             } catch (Error e) { // the future would swallow it
                 reportIfOutOfMemory(e);
             }
@@ -315,7 +316,8 @@ final class NettyTransport implements Transport {
     private void dialBulk(Running run, PeerState peer) {
         Connection open = peer.open();
         Dialer dialer = open == null ? null : open.dialer();
-        String host = dialer == null ? peer.info().host() : dialer.host();
+        // Another lookup of the dialer's name could give the address of another node.
+        String host = open == null || dialer == null ? peer.info().host() : open.remoteHost();
         int port = dialer == null ? peer.info().port() : dialer.port();
         Runnable failed = () -> {
             Mesh current = mesh;
@@ -323,9 +325,13 @@ final class NettyTransport implements Transport {
                 current.bulkFailed(peer);
             }
         };
-        resolve(run, host, port, (address, failure) -> {
+        resolve(run, host, (addresses, failure) -> {
             if (failure == null) {
-                connect(run, address, new PipelineInitializer(null, peer), failed);
+                connect(
+                        run,
+                        new InetSocketAddress(addresses.get(0), port),
+                        new PipelineInitializer(null, peer),
+                        failed);
             } else {
                 failed.run();
             }

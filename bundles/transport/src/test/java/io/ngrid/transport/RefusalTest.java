@@ -11,6 +11,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
+import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.TestPeers;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.wire.Handshake;
@@ -25,6 +26,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RefusalTest {
     private static final Duration TIMEOUT = Timeouts.HANG;
@@ -105,6 +108,74 @@ class RefusalTest {
         stub.read(Handshake.class);
         stub.send(new Ready(0));
         assertThat(stub.read(Ready.class).decision()).isPositive();
+    }
+
+    private TestTransport.Builder single(ClusterId cluster) {
+        StorageId storage = storage();
+        return TestTransport.named("node-1").defaultAdmission().member(cluster, storage, member("node-1", storage));
+    }
+
+    /** [M2] A node that lists only itself, in any spelling, lists no other node. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "127.0.0.1", "localhost", "node-1@localhost"})
+    void singleNodeRefusesFreshNode(String ownName) throws Exception {
+        int port = Ports.free(1)[0];
+        TestTransport.Builder single = single(cluster()).port(port);
+        TestTransport a = start(ownName.isEmpty() ? single : single.peer(ownName + ":" + port));
+        TestTransport b = start(TestTransport.named("node-2").peer(port));
+
+        assertThat(awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b).get(1).message())
+                .contains("add 127.0.0.1:" + b.port() + " to peers on node-1", "insecure = true");
+    }
+
+    /** A node is without a cluster before it has formed one, and after it has dropped a provisional one. */
+    @Test
+    void nodeWithoutPeersJoinsNoClusterThatDialsIt() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1").defaultAdmission());
+        TestTransport b =
+                start(TestTransport.named("node-2").member(cluster(), storage()).peer(a.port()));
+
+        awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
+    }
+
+    @Test
+    void singleNodeTellsNoStrangerItsClusterId() throws Exception {
+        ClusterId cluster = cluster();
+        TestTransport a = start(single(cluster));
+
+        for (TestTransport.Builder stranger : List.of(
+                TestTransport.named("fresh"),
+                TestTransport.named("node-1"),
+                TestTransport.named("misnamed").cluster("blue"),
+                TestTransport.named("foreign").member(cluster(), storage()))) {
+            TestTransport b = start(stranger.peer(a.port()));
+            await().atMost(TIMEOUT).until(() -> !b.refused.isEmpty());
+            assertThat(b.refused.toString()).doesNotContain(cluster.toString());
+        }
+    }
+
+    @Test
+    void singleNodeAdmitsItsOwnLearner() throws Exception {
+        ClusterId cluster = cluster();
+        TestTransport a = start(single(cluster));
+        TestTransport b = start(TestTransport.named("node-2")
+                .member(cluster, storage(), a.member())
+                .peer(a.port()));
+
+        await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b));
+    }
+
+    @Test
+    void admitsFreshNodeWithAnotherPeerOrVoterOrIfInsecure() throws Exception {
+        StorageId storage = storage();
+        for (TestTransport.Builder open : List.of(
+                single(cluster()).peer(1), // nothing listens there
+                single(cluster()).insecure(),
+                single(cluster()).member(cluster(), storage, member("node-1", storage), member("node-3", storage())))) {
+            TestTransport a = start(open);
+            TestTransport b = start(TestTransport.named("node-2").peer(a.port()));
+            await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b));
+        }
     }
 
     @Test

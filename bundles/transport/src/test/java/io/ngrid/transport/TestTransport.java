@@ -7,6 +7,7 @@ import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
@@ -68,7 +69,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
                         builder.maxFrameBytes,
                         builder.maxOutboundBytes,
                         builder.tls,
-                        builder.insecure),
+                        builder.insecure || (!builder.tls.isOn() && builder.admitsAnyNode)),
                 this,
                 builder.sockets,
                 builder.threads);
@@ -88,6 +89,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
         private int maxOutboundBytes = TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES;
         private Tls tls = Tls.NONE;
         private boolean insecure;
+        private boolean admitsAnyNode = true;
         private LocalIdentity identity;
         private ChannelFactory<NioSocketChannel> sockets = NioSocketChannel::new;
         private ThreadFactory threads = Thread::new;
@@ -129,6 +131,12 @@ final class TestTransport implements AutoCloseable, TransportListener {
 
         Builder insecure() {
             insecure = true;
+            return this;
+        }
+
+        /** Leaves {@code insecure} at its default. Most tests set it, so that the first node needs no peers. */
+        Builder defaultAdmission() {
+            admitsAnyNode = false;
             return this;
         }
 
@@ -213,7 +221,7 @@ final class TestTransport implements AutoCloseable, TransportListener {
     }
 
     @Override
-    public void resolved(PeerAddress address, Member member) {
+    public void resolved(PeerAddress address, Member member, AddressKind kind) {
         resolved.computeIfAbsent(address, key -> new CopyOnWriteArrayList<>()).add(member);
     }
 

@@ -5,6 +5,7 @@ import io.ngrid.api.NodeInfo;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.PeerStatus;
@@ -84,7 +85,7 @@ final class Endpoint implements Transport {
         Member self = asPeer().member();
         for (PeerAddress address : options.peers()) {
             if (address.port() == options.port()) {
-                dispatch(() -> listener.resolved(address, self));
+                dispatch(() -> listener.resolved(address, self, AddressKind.EXACT));
             }
         }
     }
@@ -113,7 +114,7 @@ final class Endpoint implements Transport {
         refusals.remove(peer.info().id());
         for (PeerAddress address : options.peers()) {
             if (address.port() == peer.info().port()) {
-                dispatch(() -> listener.resolved(address, peer.member()));
+                dispatch(() -> listener.resolved(address, peer.member(), AddressKind.EXACT));
             }
         }
     }

@@ -78,7 +78,7 @@ public final class FormationCore implements Formation {
                 clearExclusionBy(disconnected.peer().node(), nowNanos);
             }
         } else if (event instanceof FormationEvent.Resolved resolved) {
-            if (list.resolved(resolved.address(), resolved.member())) {
+            if (list.resolved(resolved.address(), resolved.member(), resolved.kind())) {
                 nextNanos = nowNanos;
             }
         } else if (event instanceof FormationEvent.Received received) {

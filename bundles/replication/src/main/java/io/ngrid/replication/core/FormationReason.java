@@ -1,6 +1,7 @@
 package io.ngrid.replication.core;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.FormationNotice;
@@ -39,6 +40,12 @@ record FormationReason(Member self, int replicationQuorum, boolean restored, Pee
         String conflict = list.conflict();
         if (conflict != null) {
             return conflict + "; give each node a unique ID";
+        }
+        PeerAddress ambiguous = list.ambiguous();
+        if (ambiguous != null) {
+            return "no cluster forms through " + ambiguous
+                    + " in peers, because it may lead to different nodes, like a service name or a load balancer,"
+                    + " and each could form its own. List every node by its own host and port, or as id@host:port. For a single node, leave peers empty";
         }
         String mismatch = findMismatch();
         if (mismatch != null) {

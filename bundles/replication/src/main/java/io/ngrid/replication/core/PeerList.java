@@ -3,7 +3,9 @@ package io.ngrid.replication.core;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.transport.AddressKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ final class PeerList {
     private final Member self;
     private final List<PeerAddress> addresses;
     private final Map<PeerAddress, Member> members = new LinkedHashMap<>();
+    private final Map<PeerAddress, AddressKind> kinds = new HashMap<>();
 
     PeerList(Member self, List<PeerAddress> addresses) {
         this.self = self;
@@ -22,10 +25,11 @@ final class PeerList {
     }
 
     /** Returns whether the list changed. */
-    boolean resolved(PeerAddress address, Member member) {
+    boolean resolved(PeerAddress address, Member member, AddressKind kind) {
         List<NodeId> before = nodes();
         if (addresses.contains(address)) {
             members.put(address, member);
+            kinds.put(address, kind);
         }
         return !before.equals(nodes());
     }
@@ -36,15 +40,39 @@ final class PeerList {
                 .toList();
     }
 
-    /** Returns the sorted node IDs, or an empty list until every address is resolved. */
+    /** Returns the sorted node IDs, or an empty list until every address is resolved and none is ambiguous. */
     List<NodeId> nodes() {
-        if (!unresolved().isEmpty()) {
+        if (!unresolved().isEmpty() || ambiguous() != null) {
             return List.of();
         }
         TreeSet<NodeId> nodes = new TreeSet<>();
         nodes.add(self.node());
         members.values().forEach(member -> nodes.add(member.node()));
         return List.copyOf(nodes);
+    }
+
+    /**
+     * Returns an address through which other nodes with this list could form a second cluster, or null. Two clusters cannot both contain the node at an
+     * exact address. Unconfirmed addresses suffice if they lead to different nodes, which one load balancer or service name does not.
+     */
+    @Nullable
+    PeerAddress ambiguous() {
+        List<PeerAddress> shared = of(AddressKind.SHARED);
+        List<PeerAddress> unconfirmed = of(AddressKind.UNCONFIRMED);
+        if (!shared.isEmpty()) {
+            return shared.get(0);
+        }
+        if (unconfirmed.isEmpty() || !unresolved().isEmpty()) {
+            return null;
+        }
+        boolean isAlone = members.values().stream().allMatch(self::equals);
+        boolean isAnchored = !of(AddressKind.EXACT).isEmpty()
+                || unconfirmed.stream().map(members::get).distinct().count() > 1;
+        return isAnchored && !isAlone ? null : unconfirmed.get(0);
+    }
+
+    private List<PeerAddress> of(AddressKind kind) {
+        return addresses.stream().filter(address -> kinds.get(address) == kind).toList();
     }
 
     /** Describes a duplicate node ID, or returns null if there is none. */

@@ -15,6 +15,7 @@ import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.replication.FormationEffect;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.replication.FormationOptions;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.Peer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -184,7 +185,7 @@ final class FormationSim {
     private void resolve(Node node, Node at) {
         PeerAddress address = address(at.number);
         if (node.up && at.up && node.peers.contains(address)) {
-            enqueue(node, new FormationEvent.Resolved(address, at.member()));
+            enqueue(node, new FormationEvent.Resolved(address, at.member(), AddressKind.EXACT));
         }
     }
 

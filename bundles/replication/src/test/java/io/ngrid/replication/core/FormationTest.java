@@ -17,6 +17,7 @@ import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.replication.FormationEffect;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.replication.FormationOptions;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.Peer;
 import java.util.List;
 import java.util.Random;
@@ -104,7 +105,7 @@ class FormationTest {
                 new Random(1),
                 0);
         core.handle(new FormationEvent.Connected(peer(SimCluster.member(1), null)), 0);
-        core.handle(new FormationEvent.Resolved(FormationSim.address(1), SimCluster.member(1)), 0);
+        core.handle(new FormationEvent.Resolved(FormationSim.address(1), SimCluster.member(1), AddressKind.EXACT), 0);
         assertThat(core.reason()).isEqualTo("waiting for the peer lists of [node-1]");
         return core;
     }
@@ -151,7 +152,9 @@ class FormationTest {
         List<NodeId> ids = List.of(sim.node(1).id(), sim.node(2).id(), three.id());
         for (FormationSim.Node other : List.of(sim.node(1), sim.node(2))) {
             sim.handle(three, new FormationEvent.Connected(other.peer()));
-            sim.handle(three, new FormationEvent.Resolved(FormationSim.address(other.number), other.member()));
+            sim.handle(
+                    three,
+                    new FormationEvent.Resolved(FormationSim.address(other.number), other.member(), AddressKind.EXACT));
         }
         sim.handle(
                 three,
@@ -292,8 +295,8 @@ class FormationTest {
         Member other = new Member(sim.node(1).id(), new StorageId(new UUID(0, 55)));
         sim.handle(
                 three,
-                new FormationEvent.Resolved(FormationSim.address(1), sim.node(1).member()));
-        sim.handle(three, new FormationEvent.Resolved(FormationSim.address(2), other));
+                new FormationEvent.Resolved(FormationSim.address(1), sim.node(1).member(), AddressKind.EXACT));
+        sim.handle(three, new FormationEvent.Resolved(FormationSim.address(2), other, AddressKind.EXACT));
         assertThat(three.core.reason()).contains("two nodes have the ID node-1: at host-1:7400 and at host-2:7400");
         sim.handle(three, new FormationEvent.Connected(sim.node(1).peer()));
         FormationNotice notice =
@@ -303,7 +306,7 @@ class FormationTest {
                 .as("a list of three must not become a cluster of two")
                 .isNull();
         Member twin = new Member(three.id(), new StorageId(new UUID(0, 56)));
-        sim.handle(three, new FormationEvent.Resolved(FormationSim.address(2), twin));
+        sim.handle(three, new FormationEvent.Resolved(FormationSim.address(2), twin, AddressKind.EXACT));
         assertThat(three.core.reason()).contains("has the ID of this node, node-3");
     }
 

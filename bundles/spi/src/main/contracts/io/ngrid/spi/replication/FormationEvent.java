@@ -3,6 +3,7 @@ package io.ngrid.spi.replication;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.FormationNotice;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.Peer;
 
 /** An input of the formation core. */
@@ -29,8 +30,9 @@ public sealed interface FormationEvent {
      *
      * @param address the address
      * @param member the member at that address; may be this node
+     * @param kind whether the address always leads to that member
      */
-    record Resolved(PeerAddress address, Member member) implements FormationEvent {}
+    record Resolved(PeerAddress address, Member member, AddressKind kind) implements FormationEvent {}
 
     /**
      * A notice was received.

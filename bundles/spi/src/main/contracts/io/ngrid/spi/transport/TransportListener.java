@@ -43,8 +43,9 @@ public interface TransportListener {
      *
      * @param address the address, as configured
      * @param member the member at that address
+     * @param kind whether the address always leads to that member
      */
-    void resolved(PeerAddress address, Member member);
+    void resolved(PeerAddress address, Member member, AddressKind kind);
 
     /**
      * Either end has rejected a handshake. An identical refusal is reported at most once a minute.

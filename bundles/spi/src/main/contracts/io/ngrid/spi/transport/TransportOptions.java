@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param maxFrameBytes maximum size of a frame body, sent or received
  * @param maxOutboundBytes maximum bytes buffered for one peer
  * @param tls the TLS settings
- * @param insecure whether plaintext connections are allowed in addition to TLS
+ * @param insecure whether plaintext connections are allowed in addition to TLS, and a single node without TLS admits any node
  */
 public record TransportOptions(
         String cluster,

@@ -150,12 +150,34 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         String peers = Arrays.stream(configuredPeers.getOrDefault(number, all))
                 .mapToObj(other -> "127.0.0.1:" + ports[other - 1])
                 .collect(Collectors.joining(","));
+        return start(number, release, ports[number - 1], peers, List.of());
+    }
+
+    /** Starts a node at 127.0.0.1N. All such nodes have the same {@link #sharedPort}, and resolve names with the file {@code hosts}. */
+    PlainProcess startOnOwnAddress(int number, String peers) {
+        return start(
+                number,
+                Release.CURRENT,
+                sharedPort(),
+                peers,
+                List.of(
+                        "-Dplain.host=127.0.0.1" + number,
+                        "-Djdk.net.hosts.file=" + path("hosts"),
+                        "-Dsun.net.inetaddr.ttl=0"));
+    }
+
+    int sharedPort() {
+        return ports[0];
+    }
+
+    private PlainProcess start(int number, Release release, int port, String peers, List<String> further) {
         List<String> options = new ArrayList<>(jvmOptions);
+        options.addAll(further);
         options.addAll(release == Release.CURRENT ? ClassArchive.options() : List.of("-cp", release.classPath()));
         try {
             PlainProcess node = new PlainProcess(
                     "node-" + number,
-                    ports[number - 1],
+                    port,
                     peers,
                     directory,
                     release,

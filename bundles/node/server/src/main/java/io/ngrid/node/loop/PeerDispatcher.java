@@ -16,6 +16,7 @@ import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.FormationEvent;
+import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
@@ -66,10 +67,10 @@ final class PeerDispatcher implements TransportListener {
     }
 
     @Override
-    public void resolved(PeerAddress address, Member member) {
+    public void resolved(PeerAddress address, Member member, AddressKind kind) {
         dispatch(() -> {
-            node.configuredPeers.resolved(address, member);
-            supervisor.formation.handle(new FormationEvent.Resolved(address, member));
+            node.configuredPeers.resolved(address, member, kind);
+            supervisor.formation.handle(new FormationEvent.Resolved(address, member, kind));
         });
     }
 

@@ -52,7 +52,7 @@ final class InitialVoters {
     @Nullable
     VoterSet choose(Configuration configuration, boolean restored) {
         if (configuration.allVoters().size() > 1
-                || (replicationQuorum == 1 && !restored)
+                || ((replicationQuorum == 1 || peers.hasSharedAddress()) && !restored)
                 || !peers.unresolved().isEmpty()) {
             return null;
         }
