@@ -26,7 +26,6 @@ public class Node {
                 .build();
         AmqpConfig amqp = AmqpConfig.builder()
                 .port(Integer.parseInt(args[2]))
-                .strictAccess(true)
                 .authenticator(Authenticator.of("shop", "secret", "billing"))
                 .role("billing", Permission.SEND, "*")
                 .role("billing", Permission.CONSUME, "*")

@@ -293,8 +293,7 @@ class EtcFilesTest {
     private static Object amqpValue(AmqpConfig config, String key) throws ReflectiveOperationException {
         Matcher role = Pattern.compile("role\\.(.+)\\.send").matcher(key);
         if (role.matches()) {
-            return config.patterns(role.group(1), Permission.SEND) + ", strictly "
-                    + config.strictPatterns(role.group(1), Permission.SEND);
+            return config.patterns(role.group(1), Permission.SEND);
         }
         Object value = key.equals("realm") ? call(config.authenticator(), key) : call(config, camelCase(key));
         return value instanceof Optional<?> optional ? optional.orElse(null) : value;

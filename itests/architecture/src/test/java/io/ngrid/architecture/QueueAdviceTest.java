@@ -328,7 +328,7 @@ class QueueAdviceTest {
     @ParameterizedTest
     @ValueSource(strings = {"$1 ${user} \"it's\"", "C:\\new\\users; a | (b), [c] `d`"})
     void deletedSubscriptionIsRecreatedWithItsSelector(String label) throws Exception {
-        JMSContext jms = connect(serve(AmqpConfig.builder().strictAccess(true)), JMSContext.AUTO_ACKNOWLEDGE);
+        JMSContext jms = connect(serve(AmqpConfig.builder()), JMSContext.AUTO_ACKNOWLEDGE);
         Topic topic = jms.createTopic("news");
         String selector = "label = '" + label.replace("'", "''") + "'";
         jms.createSharedDurableConsumer(topic, "reader", selector).close();

@@ -193,7 +193,6 @@ record SettingsGenerator(GeneratedFiles files) {
     }
 
     private static String entry(ConfigKey<?> key, String prefix) {
-        // The script ngrid-run recognizes an unedited value by this line.
         String ifMissing = shipsDefault(key) ? "" : "# Without this line, the value is " + key.defaultValue() + ".\n";
         return "\n" + comment(key.meaning()) + comment("Allowed: " + range(key)) + ifMissing
                 + (prefix + key.name() + " = " + key.shippedValue()).strip() + "\n";

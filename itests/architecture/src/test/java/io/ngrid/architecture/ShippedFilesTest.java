@@ -29,10 +29,6 @@ class ShippedFilesTest {
     @Test
     void amqpFileSelectsTheDefaults() throws Exception {
         Map<String, String> amqp = file("io.ngrid.amqp.cfg");
-        assertThat(amqp.put("strict.access", "false"))
-                .as("new installations are strict")
-                .isEqualTo("true");
-
         assertThat(amqp.remove("realm")).isEqualTo("karaf");
         Authenticator nobody = (user, password) -> Set.of();
         AmqpConfig shipped =
@@ -48,8 +44,8 @@ class ShippedFilesTest {
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .count();
         assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
-                .as("one key for each field but the authenticator, the roles and the policies")
-                .hasSize((int) settings - 3);
+                .as("one key for each field but the authenticator, the roles, the policies and strictAccess")
+                .hasSize((int) settings - 4);
     }
 
     /** This file and its table are written by hand, because most keys of JMS belong to Qpid. */

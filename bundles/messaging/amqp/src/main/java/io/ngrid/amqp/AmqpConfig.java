@@ -197,27 +197,26 @@ public final class AmqpConfig {
     /**
      * Returns the addresses for which a role has a permission.
      *
-     * @param role the role; its case matters only as described for {@link #strictAccess()}
+     * @param role the role; its case is ignored, but the permissions of {@code admin} and {@code manager} go only to these spellings
      * @return patterns in which {@code *} stands for any text
      */
     public List<String> patterns(String role, Permission permission) {
-        return strictAccess ? strictPatterns(role, permission) : grants.lenient(role, permission);
+        return grants.patterns(role, permission);
     }
 
     /**
-     * Returns the addresses for which a role has a permission if {@link #strictAccess()} is set.
+     * Returns the same as {@link #patterns}.
      *
      * @return patterns in which {@code *} stands for any text
      * @since 1.6
      */
     public List<String> strictPatterns(String role, Permission permission) {
-        return grants.strict(role, permission);
+        return patterns(role, permission);
     }
 
     /**
-     * Returns whether the strict access rules apply. An empty permission then grants nothing, the permissions of
-     * {@code admin} and {@code manager} go only to roles with exactly those names, another user's subscription needs the
-     * permission on its name, and clients do not recreate a subscription that an operator has deleted. The key is {@code strict.access}.
+     * Returns the value of {@code strict.access}, which is true by default. Access is strict with either value, and the server reports
+     * {@code false} as a finding.
      *
      * @since 1.6
      */
@@ -464,7 +463,7 @@ public final class AmqpConfig {
         private boolean deduplicateByMessageId;
         private List<String> textAsData = List.of();
         private boolean autoCreate = true;
-        private boolean strictAccess;
+        private boolean strictAccess = true;
         private Duration loginCheckInterval = Duration.ofSeconds(10);
 
         private Builder() {}
@@ -503,7 +502,7 @@ public final class AmqpConfig {
         }
 
         /**
-         * Sets {@code strict.access}; see {@link AmqpConfig#strictAccess()}.
+         * Does not change the rules, because access is always strict; see {@link AmqpConfig#strictAccess()}.
          *
          * @since 1.6
          */
@@ -722,7 +721,8 @@ public final class AmqpConfig {
 
         /**
          * Sets values by the keys and in the syntax of {@code io.ngrid.amqp.cfg}. An empty value changes nothing,
-         * except as described for {@link AmqpConfig#strictAccess()}, which itself needs a value.
+         * except that an empty permission grants nothing. Unlike in the file, {@code admin} and {@code manager} keep the default
+         * permissions for which there is no key.
          *
          * @throws ConfigurationException if a key is unknown or a value is malformed
          */

@@ -27,7 +27,7 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
     void unbind(NGridNode node);
 
     /**
-     * Applies the roles, {@code strict.access} and {@code auto.create} of a configuration, and ignores its other settings.
+     * Applies the roles and {@code auto.create} of a configuration, and ignores its other settings.
      * The server then closes the producers and consumers that have lost their permission, and the connections of users who
      * have none left.
      *

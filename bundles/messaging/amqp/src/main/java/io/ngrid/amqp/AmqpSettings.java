@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
  * After a change, run {@code itests/bin/generate}.
  */
 final class AmqpSettings {
-    private static final String STRICT = "strict.access";
     private static final Pattern ROLE_KEY =
             Pattern.compile("role\\.(.+)\\.(send|consume|create)", Pattern.CASE_INSENSITIVE);
     private static final Value<Integer> NUMBER = new Value<>("a whole number of up to 9 digits", Integer::valueOf);
@@ -80,33 +79,31 @@ final class AmqpSettings {
                             .within("`0` to `1d`")
                             .described("How often the logins of open connections are checked again. `0` turns the"
                                     + " checks off."),
-                    ConfigKey.withoutComment(STRICT, Value.FLAG, Builder::strictAccess)
-                            .byDefault(DEFAULTS.strictAccess())
-                            .shippedAs("true")
-                            .described(
-                                    "Enables the [strict rules](../jms/permissions.md#strict-access): an empty permission grants"
-                                            + " nothing, only roles named exactly `admin` and `manager` get the permissions of"
-                                            + " those roles, and another user's subscription needs the permission on its name."),
                     ConfigKey.<Builder>readSeparately("role.admin.send")
-                            .byDefault("*")
+                            .byDefault("none")
+                            .shippedAs("*")
                             .within("patterns, `none`")
                             .described(
                                     "The queues and topics that an admin may send to; `*` matches any characters. Add"
                                             + " lines for your own roles, such as `role.shop.send = orders.*, invoices`."),
                     ConfigKey.<Builder>readSeparately("role.admin.consume")
-                            .byDefault("*")
+                            .byDefault("none")
+                            .shippedAs("*")
                             .within("patterns, `none`")
                             .described("The queues and topics that an admin may consume from, browse or subscribe to."),
                     ConfigKey.<Builder>readSeparately("role.admin.create")
-                            .byDefault("*")
+                            .byDefault("none")
+                            .shippedAs("*")
                             .within("patterns, `none`")
                             .described("The queues and topics that an admin may create."),
                     ConfigKey.<Builder>readSeparately("role.manager.send")
-                            .byDefault("*")
+                            .byDefault("none")
+                            .shippedAs("*")
                             .within("patterns, `none`")
                             .described("The queues and topics that a manager may send to."),
                     ConfigKey.<Builder>readSeparately("role.manager.consume")
-                            .byDefault("*")
+                            .byDefault("none")
+                            .shippedAs("*")
                             .within("patterns, `none`")
                             .described("The queues and topics that a manager may consume from."),
                     ConfigKey.withoutComment("auto.create", Value.FLAG, Builder::autoCreate)
@@ -232,10 +229,10 @@ final class AmqpSettings {
 
     private void readFixedKeys(Builder config) {
         SECTIONS.forEach(section -> section.keys().forEach(key -> key.reader().accept(file, config)));
-        // The default is the less safe value, so a variable that was left empty must not select it.
-        if (file.has(STRICT) && file.read(STRICT, Value.FLAG) == null) {
-            throw file.error(STRICT, "is empty; set it to true or false", null);
-        }
+        // The key has no effect, so it is in no section. The files of earlier releases have it.
+        ConfigKey.withoutComment("strict.access", Value.FLAG, Builder::strictAccess)
+                .reader()
+                .accept(file, config);
     }
 
     private void readRole(String key, Grants grants) {
@@ -246,10 +243,6 @@ final class AmqpSettings {
         }
         Permission permission = Permission.valueOf(role.group(2).toUpperCase(Locale.ROOT));
         List<String> patterns = file.readWithoutComment(key, PATTERNS);
-        if (patterns == null) {
-            grants.putEmpty(role.group(1), permission);
-        } else {
-            grants.put(role.group(1), permission, patterns);
-        }
+        grants.put(role.group(1), permission, patterns == null ? List.of() : patterns);
     }
 }

@@ -125,7 +125,7 @@ final class ConfiguredFactory {
             }
             return false;
         }
-        if (applied != null && !applied.isEquivalent(next)) {
+        if (applied != null && !applied.equals(next)) {
             discard();
         }
         applied = next;

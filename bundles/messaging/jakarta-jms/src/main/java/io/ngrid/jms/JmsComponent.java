@@ -149,7 +149,6 @@ public final class JmsComponent implements ManagedService {
         apply();
     }
 
-    /** The main factory is last, because the server warns of empty roles only if the last login has them. */
     private Stream<ConfiguredFactory> all() {
         return Stream.concat(named.values().stream(), Stream.of(main));
     }

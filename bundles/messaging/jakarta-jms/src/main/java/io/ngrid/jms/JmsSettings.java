@@ -11,7 +11,7 @@ import java.util.Set;
  * The content of {@code io.ngrid.jms.cfg} or of a named factory's file, which the bundles of both JMS APIs read.
  *
  * @param name the name of this bundle's factory
- * @param roles the roles of the connections that name no user; empty if the value is, which the server interprets
+ * @param roles the roles of the connections that name no user
  * @param idleMax how many closed connections of a bundle are kept for reuse
  * @param options the options of Qpid JMS, without their prefix, in the order in which they apply
  */
@@ -54,14 +54,12 @@ record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, Stri
         return name;
     }
 
-    /** Rejects an edit that selects the default role by omitting the key or its value, as a half-written file does. */
+    /** Rejects an edit that selects the default role by omitting the key, as a half-written file does. */
     static void refuseLostRoles(ConfigFile previous, ConfigFile next) {
-        String before = previous.delivered(ROLES);
-        boolean lost = next.has(ROLES) ? next.delivered(ROLES).isEmpty() && !before.isEmpty() : previous.has(ROLES);
-        if (lost && !before.equals("admin")) {
+        if (previous.has(ROLES) && !next.has(ROLES) && !previous.delivered(ROLES).equals("admin")) {
             throw next.error(
                     ROLES,
-                    "is missing or empty, and its default grants more; restore the line, or write roles = admin",
+                    "is missing, and its default grants more; restore the line, or write roles = admin",
                     null);
         }
     }
@@ -74,15 +72,9 @@ record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, Stri
         if (!file.delivered(ROLES).isEmpty()) {
             throw file.refused(ROLES, file.delivered(ROLES), ROLE_NAMES.allowed());
         }
-        return file.has(ROLES) ? Set.of() : ADMIN;
-    }
-
-    /** Whether a factory with other settings would behave the same, provided that the server accepts the roles of both. */
-    boolean isEquivalent(JmsSettings other) {
-        return effective().equals(other.effective());
-    }
-
-    private JmsSettings effective() {
-        return roles.isEmpty() ? new JmsSettings(name, ADMIN, idleMax, options) : this;
+        if (file.has(ROLES)) {
+            throw file.error(ROLES, "is empty; name the roles, as in roles = admin", null);
+        }
+        return ADMIN;
     }
 }

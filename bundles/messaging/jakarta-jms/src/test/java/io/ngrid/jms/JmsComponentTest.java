@@ -25,7 +25,7 @@ import org.osgi.service.cm.ManagedServiceFactory;
 /** Which changes register and withdraw the factory, and the service that shows a problem. */
 class JmsComponentTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private final Set<Set<String>> accepted = new HashSet<>(Set.of(Set.of(), Set.of("admin"), Set.of("a", "b")));
+    private final Set<Set<String>> accepted = new HashSet<>(Set.of(Set.of("admin"), Set.of("a", "b")));
     private final JmsComponent component = new JmsComponent(context());
     private final Function<Set<String>, URI> logins = roles -> {
         if (!accepted.contains(roles)) {
@@ -107,12 +107,12 @@ class JmsComponentTest {
     }
 
     @Test
-    void namingTheRoleOfAnEmptyValueKeepsTheFactory() throws InterruptedException {
+    void emptyRolesGetNoFactory() throws InterruptedException {
         component.bindLogins(logins);
         configure(Map.of("jakarta.name", "f", "roles", ""));
-        configure(Map.of("jakarta.name", "f", "roles", "admin"));
+        awaitProblem("etc/io.ngrid.jms.cfg is not applied: roles is empty; name the roles, as in roles = admin");
 
-        assertThat(eventsUntilDeactivated()).containsExactly("+f", "-f");
+        assertThat(eventsUntilDeactivated()).containsExactly("+problem", "-problem");
     }
 
     @Test
@@ -129,8 +129,8 @@ class JmsComponentTest {
     @Test
     void rolesThatAreNoLongerAcceptedLoseTheFactory() throws InterruptedException {
         component.bindLogins(logins);
-        configure(Map.of("jakarta.name", "f", "roles", ""));
-        accepted.remove(Set.of());
+        configure(Map.of("jakarta.name", "f", "roles", "admin"));
+        accepted.remove(Set.of("admin"));
         component.bindLogins(logins);
 
         assertThat(eventsUntilDeactivated()).containsExactly("+f", "-f", "+problem", "-problem");

@@ -281,9 +281,10 @@ public enum FindingType {
     // These concern the setup.
     ACCESS_NOT_STRICT(
             Section.CLIENT_WARNING,
-            "A client has done what [`strict.access`](../jms/permissions.md) would refuse. The advice names the permissions to"
-                    + " grant.",
-            "{remedy}Then set strict.access = true."),
+            "An AMQP server is configured with `strict.access = false`, which it ignores. Its [permissions](../jms/permissions.md)"
+                    + " always apply.",
+            "Remove strict.access from etc/io.ngrid.amqp.cfg, the variable NGRID_AMQP_STRICT_ACCESS, or the call of strictAccess."
+                    + " If a client is refused, grant the permission that the log names."),
     FILE_AMBIGUOUS(
             Section.CONFIGURATION_WARNING,
             "A file has [two values for a key](editing-files.md#one-line-per-key), [several"

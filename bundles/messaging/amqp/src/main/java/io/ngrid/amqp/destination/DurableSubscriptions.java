@@ -88,7 +88,7 @@ final class DurableSubscriptions {
         if (plan.joined() != null) {
             rules.checkUse(id, plan.joined(), shared);
         } else if (node.wasDeletedByOperator(plan.queue())) {
-            rules.checkRecreation(
+            throw SubscriptionRules.deletedByOperator(
                     id,
                     plan.queue(),
                     topic,
@@ -102,13 +102,11 @@ final class DurableSubscriptions {
     }
 
     private List<Subscription> adoptable(GatewayNode node, SubscriptionId id, String topic) {
-        return id
-                .declaredQueue(topic)
+        Optional<Subscription> declared = id.declaredQueue(topic)
                 .flatMap(node::subscription)
-                .filter(found -> found.topic().equals(topic) && !found.isOfClient())
-                .filter(found -> rules.mayAdopt(id, found))
-                .stream()
-                .toList();
+                .filter(found -> found.topic().equals(topic) && !found.isOfClient());
+        declared.ifPresent(rules::checkAdoption);
+        return declared.stream().toList();
     }
 
     /** Joins a declared subscription, or chooses a free name. Either replaces the client's subscription to another topic. */

@@ -55,32 +55,16 @@ final class SubscriptionRules {
         check(subscription, shared && provenance != null && provenance.kind() == Provenance.Kind.SHARED);
     }
 
-    /**
-     * Returns whether the client may join the subscription that is declared for its ID. Any client can choose any ID, so it needs the
-     * permission on the name even without {@code strict.access}. With that setting, it is refused instead of getting a second subscription.
-     */
-    boolean mayAdopt(SubscriptionId id, Subscription declared) {
-        try {
-            client.rights().check(Permission.CONSUME, Addresses.toAddress(declared.name()));
-            return true;
-        } catch (Refusal refusal) {
-            client.rights()
-                    .refuseIfStrict(
-                            refusal,
-                            "the " + id + " does not use the declared queue " + declared.name() + ", because user "
-                                    + Printable.value(user)
-                                    + " lacks the permission consume for it. That queue fills up"
-                                    + " unread, so delete it, or grant the permission and let the client unsubscribe and"
-                                    + " subscribe again");
-            return false;
-        }
+    /** Checks that the client may join the subscription that is declared for its ID. Any client can choose any ID, so the topic does not suffice. */
+    void checkAdoption(Subscription declared) {
+        client.rights().check(Permission.CONSUME, Addresses.toAddress(declared.name()));
     }
 
     void checkDeletion(Subscription subscription) {
         check(subscription, false);
     }
 
-    /** With {@code strict.access}, a subscription of another creator also requires the permission for its own name. */
+    /** A subscription of another creator also requires the permission for its own name. */
     private void check(Subscription subscription, boolean topicSuffices) {
         client.rights().check(Permission.CONSUME, Addresses.toAddress(subscription.topic()));
         Provenance provenance = subscription.provenance();
@@ -88,12 +72,12 @@ final class SubscriptionRules {
                 ? subscription.isOfClient()
                 : provenance.user().equals(user);
         if (!topicSuffices && !mayBeOwn) {
-            client.rights().checkIfStrict(Permission.CONSUME, Addresses.toAddress(subscription.name()));
+            client.rights().check(Permission.CONSUME, Addresses.toAddress(subscription.name()));
         }
     }
 
-    /** With {@code strict.access}, a client must not recreate a subscription that an operator has deleted. */
-    void checkRecreation(SubscriptionId id, String queue, String topic, String codec, Selector selector) {
+    /** A client must not recreate a subscription that an operator has deleted. */
+    static Refusal deletedByOperator(SubscriptionId id, String queue, String topic, String codec, Selector selector) {
         // Within double quotes, Karaf's shell still interprets these three characters.
         String text = Selectors.text(selector).replaceAll("[\\\\\"$]", "\\\\$0");
         // The shell would not turn an escaped tab or line break back into that character.
@@ -101,13 +85,9 @@ final class SubscriptionRules {
                 ? "the Java API, as the queue " + queue
                 : "ngrid:queue-create --codec " + codec + " --topic " + topic
                         + (selector.isAll() ? "" : " --filter \"selector(" + text + ")\"") + " " + queue;
-        client.rights()
-                .refuseIfStrict(
-                        new Refusal(
-                                AmqpError.NOT_FOUND,
-                                "An operator has deleted the " + id + ". Choose another name, or let an administrator"
-                                        + " create it again with " + command + ", and grant consume on that name."),
-                        "a client has recreated the deleted subscription " + queue
-                                + ", so stop its clients before deleting it again");
+        return new Refusal(
+                AmqpError.NOT_FOUND,
+                "An operator has deleted the " + id + ". Choose another name, or let an administrator"
+                        + " create it again with " + command + ", and grant consume on that name.");
     }
 }

@@ -10,16 +10,6 @@ public interface Rights {
     /** Throws a {@link Refusal} unless {@link #allows} is true. */
     void check(Permission permission, String address);
 
-    /** Checks a permission that only {@code strict.access} requires. Without that setting, its lack raises a finding. */
-    void checkIfStrict(Permission permission, String address);
-
-    /**
-     * Throws the refusal if {@code strict.access} is set, and otherwise raises a finding.
-     *
-     * @param note the text for that finding
-     */
-    void refuseIfStrict(Refusal refusal, String note);
-
     /** The value of {@code auto.create}. */
     boolean autoCreate();
 }

@@ -6,14 +6,12 @@ import io.ngrid.api.ClientGateway;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
-import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.settings.SettingException;
 import java.util.Dictionary;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +19,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
-import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.cm.ConfigurationEvent;
@@ -54,7 +51,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
 
     private final BundleContext context;
     private final UndeliveredEdits edits = new UndeliveredEdits();
-    private final ConfiguredGateway gateway = new ConfiguredGateway(this::loginWarnings, edits);
+    private final ConfiguredGateway gateway = new ConfiguredGateway(edits);
     private final PolicyFiles policies;
     private final ServiceRegistration<ClientGateway> shown;
     private @Nullable NGridNode node;
@@ -68,8 +65,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
             AmqpFile file,
             AmqpServer server,
             LocalLogins logins,
-            ServiceRegistration<?> service,
-            ServiceReference<?> reference) {}
+            ServiceRegistration<?> service) {}
 
     @Activate
     public AmqpComponent(BundleContext context, @Reference ConfigurationAdmin admin) {
@@ -131,7 +127,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
         publishRefusal(applied == null ? null : problem);
         gateway.show(
                 running == null ? null : running.server(),
-                running == null ? null : running.file().config(),
+                running == null ? null : running.file(),
                 problem);
     }
 
@@ -163,7 +159,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
         } else if (old.file().needingRestart().equals(file.needingRestart())) {
             old.server().updateAccess(file.config());
             old.logins().updateAccess(file.config());
-            running = new Running(file, old.server(), old.logins(), old.service(), old.reference());
+            running = new Running(file, old.server(), old.logins(), old.service());
             old.service().setProperties(FrameworkUtil.asDictionary(LocalLogins.PROPERTIES));
         } else {
             restart(old, file);
@@ -197,16 +193,8 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
         LocalLogins logins = new LocalLogins(server, file.config());
         ServiceRegistration<?> service = context.registerService(
                 Function.class.getName(), logins, FrameworkUtil.asDictionary(LocalLogins.PROPERTIES));
-        running = new Running(file, server, logins, service, service.getReference());
+        running = new Running(file, server, logins, service);
         return server;
-    }
-
-    /** The warnings end when the JMS bundles stop. */
-    private List<NodeCondition> loginWarnings() {
-        Running current = running;
-        return current == null || current.reference().getUsingBundles() == null
-                ? List.of()
-                : current.logins().warnings();
     }
 
     private void stop() {

@@ -2,6 +2,7 @@ package io.ngrid.amqp.osgi;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Authenticator;
+import io.ngrid.amqp.Permission;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
@@ -9,6 +10,9 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The content of {@code io.ngrid.amqp.cfg}.
@@ -24,6 +28,8 @@ record AmqpFile(
     static final String NAME = PID + ".cfg";
     static final String DEFAULT_REALM = "karaf";
 
+    private static final Pattern ROLE_KEY = Pattern.compile("(?i)role\\.(.+)\\.[a-z]+");
+
     /** It throws, because clients then try again, whereas a wrong password ends their failover. */
     private static final Authenticator NO_USERS = (user, password) -> {
         throw new IllegalStateException("The AMQP server is only trying its port");
@@ -38,8 +44,7 @@ record AmqpFile(
         Map<String, String> settings = new HashMap<>();
         properties.forEach((key, value) -> settings.put(key, ConfigFile.text(value)));
         settings.keySet().removeIf(key -> key.matches("(?i)\\W*realm")); // it may follow a byte order mark
-        AmqpConfig.Builder builder =
-                AmqpConfig.builder().settings(settings).authenticator(new JaasAuthenticator(realm));
+        AmqpConfig.Builder builder = withoutPermissions().settings(settings).authenticator(new JaasAuthenticator(realm));
         AmqpConfig config;
         try {
             config = builder.build();
@@ -57,6 +62,35 @@ record AmqpFile(
         }
         return new AmqpFile(
                 config, settings, needingRestart, !file.delivered("realm").isEmpty());
+    }
+
+    /**
+     * Only the lines of a file grant permissions, so that an erased or cut-off file adds none. The names are in upper case, because a line in
+     * any spelling then takes precedence.
+     */
+    private static AmqpConfig.Builder withoutPermissions() {
+        AmqpConfig.Builder builder = AmqpConfig.builder();
+        for (Permission permission : Permission.values()) {
+            builder.role("ADMIN", permission).role("MANAGER", permission);
+        }
+        return builder;
+    }
+
+    /** Returns why no client can log in, if the file gives no role a permission. */
+    Optional<String> problem() {
+        boolean grants = new ConfigFile(settings).otherKeys().stream()
+                .map(ROLE_KEY::matcher)
+                .anyMatch(key -> key.matches() && hasPermission(config, key.group(1)));
+        return grants
+                ? Optional.empty()
+                : Optional.of("No client can log in, because etc/" + NAME + " grants no permission. Add a line for each"
+                        + " permission of a role. For the role admin, these are: role.admin.send = *; role.admin.consume = *;"
+                        + " role.admin.create = *");
+    }
+
+    static boolean hasPermission(AmqpConfig config, String role) {
+        return Stream.of(Permission.values())
+                .anyMatch(permission -> !config.patterns(role, permission).isEmpty());
     }
 
     /** Returns the configuration with another port, on which no user can log in. */

@@ -4,14 +4,11 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
-import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.PolicyHolder;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What operators see: the running server, if there is one, and why the configuration file is not in effect. */
@@ -19,17 +16,17 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
     private volatile Optional<AmqpServer> server = Optional.empty();
     private volatile Optional<AmqpConfig> config = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
+    private volatile Optional<String> noPermissions = Optional.empty();
 
-    private final Supplier<List<NodeCondition>> loginWarnings;
     private final UndeliveredEdits edits;
 
-    ConfiguredGateway(Supplier<List<NodeCondition>> loginWarnings, UndeliveredEdits edits) {
+    ConfiguredGateway(UndeliveredEdits edits) {
         this.edits = edits;
-        this.loginWarnings = loginWarnings;
     }
 
-    void show(@Nullable AmqpServer running, @Nullable AmqpConfig applied, @Nullable String problem) {
-        config = Optional.ofNullable(applied);
+    void show(@Nullable AmqpServer running, @Nullable AmqpFile applied, @Nullable String problem) {
+        config = Optional.ofNullable(applied).map(AmqpFile::config);
+        noPermissions = Optional.ofNullable(applied).flatMap(AmqpFile::problem);
         server = Optional.ofNullable(running);
         refusal = Optional.ofNullable(problem);
     }
@@ -54,6 +51,7 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
     public Optional<String> problem() {
         return refusal.or(edits::problem)
                 .or(() -> server.flatMap(AmqpServer::problem))
+                .or(() -> noPermissions)
                 .or(this::realmProblem);
     }
 
@@ -65,12 +63,7 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
 
     @Override
     public Report health() {
-        Report report = server.orElse(null) instanceof GatewayHealth source ? source.health() : Report.NONE;
-        return new Report(
-                Stream.concat(report.warnings().stream(), loginWarnings.get().stream())
-                        .toList(),
-                report.certificateExpiryMillis(),
-                report.missedMessages());
+        return server.orElse(null) instanceof GatewayHealth source ? source.health() : Report.NONE;
     }
 
     @Override

@@ -3,28 +3,22 @@ package io.ngrid.amqp.osgi;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.LocalLogin;
-import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.server.CallerThreads;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
-import io.ngrid.spi.finding.FindingType;
-import io.ngrid.spi.finding.NodeCondition;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The service that gives the JMS bundles a login for a set of roles, as {@code amqp://USER:PASSWORD@HOST:PORT}. It is valid
  * while the service is registered. Any bundle could use the node directly, so this grants nothing new.
  *
- * <p>An empty set stands for an empty {@code roles} in the JMS file, whose meaning depends on {@code strict.access}. The
- * service's properties are set again whenever the same roles may get another answer.
+ * <p>The service's properties are set again whenever the same roles may get another answer.
  */
 final class LocalLogins implements Function<Set<String>, URI>, BiPredicate<String, String> {
     static final Map<String, String> PROPERTIES = Map.of("ngrid.local.login", "amqp");
@@ -32,7 +26,6 @@ final class LocalLogins implements Function<Set<String>, URI>, BiPredicate<Strin
     private final Map<Set<String>, LocalLogin> issued = new ConcurrentHashMap<>();
     private final AmqpServer server;
     private volatile AmqpConfig config;
-    private volatile boolean rolesAreEmpty;
 
     LocalLogins(AmqpServer server, AmqpConfig config) {
         this.server = server;
@@ -41,18 +34,6 @@ final class LocalLogins implements Function<Set<String>, URI>, BiPredicate<Strin
 
     void updateAccess(AmqpConfig next) {
         config = next;
-    }
-
-    /** Both JMS bundles read the same file, so the last login that was granted represents both. */
-    List<NodeCondition> warnings() {
-        return rolesAreEmpty && !config.strictAccess()
-                ? List.of(NodeCondition.of(
-                                FindingType.ACCESS_NOT_STRICT,
-                                "The JMS connection factories have the role admin only because roles is empty in io.ngrid.jms.cfg.")
-                        .withAdvice(
-                                "Add the line roles = admin, or other roles, to etc/io.ngrid.jms.cfg. Then set strict.access = true in etc/"
-                                        + AmqpFile.NAME + ", which refuses an empty value."))
-                : List.of();
     }
 
     /** Whether a pooled connection of this user may be lent again. As for an open one, an outage of the realm does not prevent that. */
@@ -66,25 +47,15 @@ final class LocalLogins implements Function<Set<String>, URI>, BiPredicate<Strin
         }
     }
 
-    private boolean hasPermission(String role) {
-        return Stream.of(Permission.values())
-                .anyMatch(permission -> !config.patterns(role, permission).isEmpty());
-    }
-
     @Override
-    public URI apply(Set<String> configured) {
-        if (configured.isEmpty() && config.strictAccess()) {
-            throw new ConfigurationException("roles is empty, which strict.access in " + AmqpFile.NAME
-                    + " does not allow; name the roles, as in roles = admin");
-        }
-        Set<String> roles = configured.isEmpty() ? Set.of("admin") : configured;
-        if (roles.stream().noneMatch(this::hasPermission)) {
+    public URI apply(Set<String> roles) {
+        if (roles.stream().noneMatch(role -> AmqpFile.hasPermission(config, role))) {
             throw new ConfigurationException("none of the roles " + Printable.value(roles) + " has a permission in "
-                    + AmqpFile.NAME + "; correct the key roles, or set role.ROLE.send or role.ROLE.consume");
+                    + AmqpFile.NAME + "; correct the key roles, or add the line role.ROLE.send = PATTERNS or"
+                    + " role.ROLE.consume = PATTERNS there");
         }
         LocalLogin login = issued.computeIfAbsent(Set.copyOf(roles), key -> server.issueLogin("ngrid-jms", key));
         CallerThreads.clean();
-        rolesAreEmpty = configured.isEmpty();
         URI address = URI.create(login.uri());
         try {
             String credential = login.user() + ":" + login.password();

@@ -1,7 +1,6 @@
 package io.ngrid.amqp.osgi;
 
 import io.ngrid.amqp.AmqpConfig;
-import io.ngrid.amqp.Permission;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.ConfigFile;
@@ -38,7 +37,6 @@ record OmittedKeys(AmqpFile previous, AmqpFile next) {
         AmqpConfig after = next.config();
         String name = key.toLowerCase(Locale.ROOT);
         return switch (name) {
-            case "strict.access" -> when(before.strictAccess(), "false");
             case "auto.create" -> when(!before.autoCreate(), "true");
             case "port" -> when(before.port() == AmqpConfig.OFF, String.valueOf(after.port()));
             case "login.check.interval" ->
@@ -48,17 +46,8 @@ record OmittedKeys(AmqpFile previous, AmqpFile next) {
                         Printable.duration(after.loginCheckInterval()));
             case "tls.certificate", "tls.trusted", "tls.protocols", "tls.ciphers" ->
                 when(previous.needingRestart().containsKey(name), "");
-            default -> when(name.startsWith("role.") && grantsEverythingNow(name), "*");
+            default -> Optional.empty();
         };
-    }
-
-    /** The default of a role is either nothing or everything. */
-    private boolean grantsEverythingNow(String key) {
-        int dot = key.lastIndexOf('.');
-        String role = key.substring("role.".length(), dot);
-        Permission permission = Permission.valueOf(key.substring(dot + 1).toUpperCase(Locale.ROOT));
-        return next.config().patterns(role, permission).contains("*")
-                && !previous.config().patterns(role, permission).contains("*");
     }
 
     private static Optional<String> when(boolean widens, String value) {

@@ -183,8 +183,8 @@ final class Handshake implements FrameReader.Stage {
         } else if (login.isEmpty()) {
             deny(user, SaslCode.AUTH, "the user is unknown or the password is wrong", null);
         } else if (!server.access(login.get()).allowsAnything()) {
-            String reason = "none of the roles " + login.get().roles() + " has a permission; set role.ROLE.send or"
-                    + " role.ROLE.consume";
+            String reason = "none of the roles " + login.get().roles() + " has a permission; for one of them, add the"
+                    + " line role.ROLE.send = PATTERNS or role.ROLE.consume = PATTERNS";
             deny(user, SaslCode.AUTH, reason, null);
         } else if (!channel.isActive()) {
             end();

@@ -3,6 +3,7 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
@@ -29,8 +30,6 @@ final class ServerContext {
     private static final AtomicLong LAST_ID =
             new AtomicLong(ThreadLocalRandom.current().nextLong(100_000_000, 900_000_000));
 
-    private record Rules(AmqpConfig config, AccessNotices notices) {}
-
     private final AmqpConfig config;
     private final Backend backend;
     private final Events events = new Events();
@@ -38,7 +37,7 @@ final class ServerContext {
     private final LocalRealm localRealm;
     private final String containerId = "ngrid-" + UUID.randomUUID();
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
-    private volatile Rules rules;
+    private volatile AmqpConfig rules;
     private volatile Policies policies;
     private volatile boolean closing;
     private volatile @Nullable String outage;
@@ -49,7 +48,7 @@ final class ServerContext {
         this.backend = backend;
         memory = new Memory(config.bufferMax());
         localRealm = new LocalRealm(this::revoked);
-        rules = new Rules(config, new AccessNotices());
+        rules = config;
         Policies configured = Policies.NONE;
         for (Map<String, String> keys : config.policies()) {
             configured = configured.with(Policy.read(new ConfigFile(keys)));
@@ -87,22 +86,28 @@ final class ServerContext {
 
     List<NodeCondition> warnings() {
         return Stream.of(
-                        rules.notices().warning().stream(),
+                        ignoredSetting().stream(),
                         events.loginFailures().warnings().stream(),
                         events.missed().warning().stream())
                 .flatMap(warnings -> warnings)
                 .toList();
     }
 
-    /** Returns the current rights of a login. */
-    Access access(Login login) {
-        Rules current = rules;
-        return new Access(login, current.config(), current.notices());
+    private Optional<NodeCondition> ignoredSetting() {
+        return rules.strictAccess()
+                ? Optional.empty()
+                : Optional.of(NodeCondition.of(
+                        FindingType.ACCESS_NOT_STRICT,
+                        "The AMQP server ignores strict.access = false, because access is always strict."));
     }
 
-    /** The links that still rely on a rule without {@code strict.access} report that again when they are checked. */
+    /** Returns the current rights of a login. */
+    Access access(Login login) {
+        return new Access(login, rules);
+    }
+
     synchronized void updateAccess(AmqpConfig changed) {
-        rules = new Rules(changed, new AccessNotices());
+        rules = changed;
         connections.forEach(ServerConnection::recheck);
     }
 

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.amqp.AmqpConfig;
-import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.Permission;
-import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.jms.JmsTopic;
 import org.junit.jupiter.api.AfterAll;
@@ -38,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every operation against every permission, judged by its effect on the cluster and not by the server's answer. */
@@ -58,14 +54,7 @@ class PermissionsTest {
         void run(Trial trial, Session session) throws Exception;
     }
 
-    /** @param strictOnly what it needs in addition with {@code strict.access} */
-    private record Operation(
-            String name,
-            Set<Grant> needs,
-            Set<Grant> strictOnly,
-            Step prepare,
-            Step attempt,
-            Predicate<Trial> hasEffect) {
+    private record Operation(String name, Set<Grant> needs, Step prepare, Step attempt, Predicate<Trial> hasEffect) {
         @Override
         public String toString() {
             return name;
@@ -75,10 +64,8 @@ class PermissionsTest {
     private static final Set<Grant> NONE = Set.of();
     private static final Set<Grant> SEND = Set.of(Grant.SEND);
     private static final Set<Grant> CONSUME = Set.of(Grant.CONSUME);
-    private static final Set<Grant> NAME = Set.of(Grant.NAME);
 
     private AmqpCluster cluster;
-    private AmqpServer strictServer;
     private int trials;
 
     private static void grant(AmqpConfig.Builder config) {
@@ -94,14 +81,10 @@ class PermissionsTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster = AmqpCluster.start(directory, 1, PermissionsTest::grant);
-        AmqpConfig.Builder strict = AmqpCluster.config().strictAccess(true);
-        grant(strict);
-        strictServer = AmqpServers.start(cluster.node(1), strict.build());
     }
 
     @AfterAll
     void stop() {
-        strictServer.close();
         cluster.close();
     }
 
@@ -178,7 +161,7 @@ class PermissionsTest {
         trial.publish();
     }
 
-    private static List<Operation> operations() {
+    static List<Operation> operations() {
         Step nothing = (t, s) -> {};
         Step queue = (t, s) -> t.createQueue();
         Step topic = (t, s) -> t.createTopic();
@@ -193,56 +176,49 @@ class PermissionsTest {
         Predicate<Trial> deleted = t -> t.subscriptions().isEmpty();
         Set<Grant> byName = Set.of(Grant.CONSUME, Grant.NAME);
         return List.of(
-                new Operation("send", SEND, NONE, queue, send, stored),
+                new Operation("send", SEND, queue, send, stored),
                 new Operation(
                         "send anonymously",
                         SEND,
-                        NONE,
                         queue,
                         (t, s) -> s.createProducer(null).send(t.queue, s.createTextMessage("sent")),
                         stored),
                 new Operation(
                         "send in a transaction",
                         SEND,
-                        NONE,
                         queue,
                         (t, s) -> {
                             s.createProducer(null).send(t.queue, s.createTextMessage("sent"));
                             s.commit();
                         },
                         stored),
-                new Operation("publish", SEND, NONE, (t, s) -> t.declare(), publish, t -> t.backlog() == 1),
+                new Operation("publish", SEND, (t, s) -> t.declare(), publish, t -> t.backlog() == 1),
                 new Operation(
                         "send to a subscription",
                         Set.of(Grant.SEND, Grant.SEND_NAME),
-                        NONE,
                         (t, s) -> t.declare(),
                         (t, s) -> s.createProducer(new JmsQueue(t.subscription)).send(s.createTextMessage("sent")),
                         t -> t.backlog() == 1),
                 new Operation(
                         "create a queue by sending",
                         Set.of(Grant.SEND, Grant.CREATE),
-                        NONE,
                         nothing,
                         send,
                         t -> t.node.queueSettings(t.name).isPresent()),
                 new Operation(
                         "create a queue by consuming",
                         Set.of(Grant.CONSUME, Grant.CREATE),
-                        NONE,
                         nothing,
                         (t, s) -> s.createConsumer(t.queue),
                         t -> t.node.queueSettings(t.name).isPresent()),
                 new Operation(
                         "create a topic",
                         Set.of(Grant.SEND, Grant.CREATE),
-                        NONE,
                         nothing,
                         publish,
                         t -> t.node.queueSettings(Names.ofTopic(t.name)).isPresent()),
                 new Operation(
                         "use a temporary queue",
-                        NONE,
                         NONE,
                         nothing,
                         (t, s) -> {
@@ -252,11 +228,10 @@ class PermissionsTest {
                         },
                         t -> t.hasRead),
                 new Operation(
-                        "consume", CONSUME, NONE, filled, (t, s) -> t.read(s.createConsumer(t.queue)), stored.negate()),
+                        "consume", CONSUME, filled, (t, s) -> t.read(s.createConsumer(t.queue)), stored.negate()),
                 new Operation(
                         "browse",
                         CONSUME,
-                        NONE,
                         filled,
                         (t, s) -> t.hasRead =
                                 s.createBrowser(t.queue).getEnumeration().hasMoreElements(),
@@ -264,7 +239,6 @@ class PermissionsTest {
                 new Operation(
                         "consume dead letters",
                         byName,
-                        NONE,
                         (t, s) -> {
                             filled.run(t, s);
                             t.open(t.name)
@@ -277,7 +251,6 @@ class PermissionsTest {
                 new Operation(
                         "subscribe for a while",
                         CONSUME,
-                        NONE,
                         topic,
                         (t, s) -> {
                             MessageConsumer consumer = s.createConsumer(t.topic);
@@ -288,21 +261,18 @@ class PermissionsTest {
                 new Operation(
                         "create a shared subscription",
                         CONSUME,
-                        NONE,
                         topic,
                         (t, s) -> s.createSharedDurableConsumer(t.topic, t.id),
                         subscribed),
                 new Operation(
                         "create an unshared subscription, with a client ID",
                         CONSUME,
-                        NONE,
                         topic,
                         (t, s) -> s.createDurableConsumer(t.topic, t.id),
                         subscribed),
                 new Operation(
                         "use, replace and delete one's own, with a client ID",
                         CONSUME,
-                        NONE,
                         topic,
                         (t, s) -> {
                             s.createDurableConsumer(t.topic, t.id).close();
@@ -315,25 +285,22 @@ class PermissionsTest {
                             s.unsubscribe(t.id);
                         },
                         t -> t.hasRead && deleted.test(t)),
-                new Operation("join another user's shared one", CONSUME, NONE, PermissionsTest::shared, join, emptied),
+                new Operation("join another user's shared one", CONSUME, PermissionsTest::shared, join, emptied),
                 new Operation(
                         "read another user's by name",
                         byName,
-                        NONE,
                         PermissionsTest::shared,
                         (t, s) -> t.read(s.createConsumer(new JmsQueue(t.subscription))),
                         emptied),
                 new Operation(
                         "replace another user's selector",
-                        CONSUME,
-                        NAME,
+                        byName,
                         PermissionsTest::shared,
                         (t, s) -> s.createSharedDurableConsumer(t.topic, t.id, "a = 1"),
                         emptied),
                 new Operation(
                         "replace another user's topic",
-                        CONSUME,
-                        NAME,
+                        byName,
                         PermissionsTest::shared,
                         (t, s) -> {
                             t.node.createTopic(TopicSettings.of("other-" + t.name, "string"));
@@ -342,57 +309,46 @@ class PermissionsTest {
                         deleted),
                 new Operation(
                         "delete another user's shared one",
-                        CONSUME,
-                        NAME,
+                        byName,
                         PermissionsTest::shared,
                         unsubscribe,
                         deleted),
                 new Operation(
                         "use another user's, with a client ID",
-                        CONSUME,
-                        NAME,
+                        byName,
                         PermissionsTest::unshared,
                         (t, s) -> t.read(s.createDurableConsumer(t.topic, t.id)),
                         emptied),
                 new Operation(
                         "share another user's, with a client ID",
-                        CONSUME,
-                        NAME,
+                        byName,
                         PermissionsTest::unshared,
                         join,
                         emptied),
                 new Operation(
                         "delete another user's, with a client ID",
-                        CONSUME,
-                        NAME,
+                        byName,
                         PermissionsTest::unshared,
                         unsubscribe,
                         deleted),
-                new Operation("join a declared one", CONSUME, NAME, PermissionsTest::declared, join, emptied));
+                new Operation("join a declared one", byName, PermissionsTest::declared, join, emptied));
     }
 
-    static Stream<Arguments> cases() {
-        return operations().stream()
-                .flatMap(operation -> Stream.of(Arguments.of(operation, false), Arguments.of(operation, true)));
-    }
-
-    @ParameterizedTest(name = "{0}, strict: {1}")
-    @MethodSource("cases")
-    void anOperationNeedsExactlyItsPermissions(Operation operation, boolean strict) throws Exception {
-        Set<Grant> needs = EnumSet.noneOf(Grant.class);
-        needs.addAll(operation.needs());
-        needs.addAll(strict ? operation.strictOnly() : NONE);
-        assertThat(hasEffect(operation, strict, needs)).as("with %s", needs).isTrue();
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("operations")
+    void anOperationNeedsExactlyItsPermissions(Operation operation) throws Exception {
+        Set<Grant> needs = operation.needs();
+        assertThat(hasEffect(operation, needs)).as("with %s", needs).isTrue();
         for (Grant lacking : needs) {
-            assertThat(hasEffect(operation, strict, EnumSet.complementOf(EnumSet.of(lacking))))
+            assertThat(hasEffect(operation, EnumSet.complementOf(EnumSet.of(lacking))))
                     .as("without %s", lacking)
                     .isFalse();
         }
     }
 
-    private boolean hasEffect(Operation operation, boolean strict, Set<Grant> grants) throws Exception {
+    private boolean hasEffect(Operation operation, Set<Grant> grants) throws Exception {
         Trial trial = new Trial();
-        String uri = "amqp://127.0.0.1:" + (strict ? strictServer : cluster.server(1)).port()
+        String uri = "amqp://127.0.0.1:" + cluster.server(1).port()
                 + (operation.name().contains("client ID") ? "?jms.clientID=" + trial.id : "");
         try (Connection owner = cluster.jms(uri, "admin")) {
             operation.prepare().run(trial, owner.createSession());

@@ -15,19 +15,15 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.spi.finding.NodeCondition;
-import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
-import io.ngrid.testkit.Observes;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.apache.qpid.jms.JmsTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,17 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What no client can do to a subscription, whatever its permissions, and what operators learn about the rest. */
+/** What no client can do to a subscription, whatever its permissions. */
 @Tag("jms")
 @Timeout(120)
 class SubscriptionSafetyTest extends ClientsOnThreeNodes {
     private static long size(String queue) {
         return Catalog.open(((GatewayHost) node(0)).gateway(), settings(queue).orElseThrow())
                 .sizeAsLong();
-    }
-
-    private static List<NodeCondition> warnings(AmqpServer server) {
-        return ((GatewayHealth) server).health().warnings();
     }
 
     private static void assertKept(Session session, Topic topic, String name) {
@@ -128,10 +120,10 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
     }
 
     @Test
-    void aStrictServerChecksEveryConsumerOfADeclaredSubscription() throws Exception {
+    void theServerChecksEveryConsumerOfADeclaredSubscription() throws Exception {
         node(0).topic("guarded", Codecs.string()).subscribe("audit", HeaderFilter.ALL);
         AmqpServer server =
-                extraServer(node(1), config -> config.strictAccess(true).role("reader", Permission.CONSUME, "guarded"));
+                extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "guarded"));
         Topic topic = new JmsTopic("guarded");
         session(0, null).createSharedDurableConsumer(topic, "audit");
 
@@ -142,57 +134,37 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
     }
 
     @Test
-    @Observes(findings = "access-not-strict")
     void aClientDoesNotSilentlyBypassItsDeclaredSubscription() throws Exception {
         DistributedTopic<String> bypassed = node(0).topic("bypassed", Codecs.string());
         bypassed.subscribe("archive.all", HeaderFilter.ALL);
         Topic topic = new JmsTopic("bypassed");
         AmqpServer server = extraServer(
-                node(0), config -> config.strictAccess(true).role("reader", Permission.CONSUME, "bypassed"));
+                node(0), config -> config.role("reader", Permission.CONSUME, "bypassed"));
         Session session = connect(url(server), "reader", "archive").createSession();
 
         assertThatThrownBy(() -> session.createDurableConsumer(topic, "all"))
                 .isInstanceOf(JMSSecurityException.class)
                 .hasMessageContaining("lacks the permission consume for bypassed.archive.all");
         assertThat(bypassed.subscriptions()).hasSize(1);
-
-        server.updateAccess(AmqpCluster.config()
-                .role("reader", Permission.CONSUME, "bypassed")
-                .build());
-        session.createDurableConsumer(topic, "all");
-        assertThat(warnings(server)).singleElement().satisfies(warning -> {
-            assertThat(warning.code()).isEqualTo("access-not-strict");
-            assertThat(warning.advice()).contains("bypassed.archive.all");
-        });
     }
 
     @Test
-    void withoutStrictAccessAFindingNamesTheLineThatKeepsTheClientWorking() throws Exception {
-        DistributedTopic<String> lenient = node(0).topic("lenient", Codecs.string());
-        lenient.subscribe("report", HeaderFilter.ALL);
-        AmqpServer server = extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "lenient"));
-        MessageConsumer consumer = connect(url(server), "reader", null)
-                .createSession()
-                .createSharedDurableConsumer(new JmsTopic("lenient"), "report");
-        assertThat(warnings(server))
-                .singleElement()
-                .satisfies(warning ->
-                        assertThat(warning.advice()).contains("role.reader.consume = lenient, lenient.report"));
+    void thePermissionOnItsNameLetsAClientJoinADeclaredSubscription() throws Exception {
+        DistributedTopic<String> granted = node(0).topic("granted", Codecs.string());
+        granted.subscribe("report", HeaderFilter.ALL);
+        granted.publish("allowed");
+        AmqpServer server =
+                extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "granted", "granted.report"));
 
-        server.updateAccess(AmqpCluster.config()
-                .strictAccess(true)
-                .role("reader", Permission.CONSUME, "lenient", "lenient.report")
-                .build());
-        lenient.publish("still allowed");
-        assertThat(text(consumer)).isEqualTo("still allowed");
-        assertThat(warnings(server)).isEmpty();
+        assertThat(text(connect(url(server), "reader", null)
+                        .createSession()
+                        .createSharedDurableConsumer(new JmsTopic("granted"), "report")))
+                .isEqualTo("allowed");
     }
 
     @Test
-    @Observes(findings = "access-not-strict")
     void onlyAnOperatorsDeletionKeepsClientsFromRecreatingASubscription() throws Exception {
-        AmqpServer strict = extraServer(node(1), config -> config.strictAccess(true));
-        Session session = connect(url(strict), "admin", null).createSession();
+        Session session = session(1, null);
         Topic topic = session.createTopic("barred");
         session.createSharedDurableConsumer(topic, "barred").close();
         session.unsubscribe("barred");
@@ -207,22 +179,13 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         assertThatThrownBy(() -> session.createSharedDurableConsumer(topic, "barred", "price = '$1'"))
                 .hasMessageContaining("--filter \"selector(price = '\\$1')\" barred.barred");
         assertThat(settings("barred.barred")).isEmpty();
-
-        AmqpServer lenient = extraServer(node(2), config -> {});
-        connect(url(lenient), "admin", null).createSession().createSharedDurableConsumer(topic, "barred");
-        assertThat(warnings(lenient))
-                .singleElement()
-                .satisfies(warning -> assertThat(List.of(warning.code(), warning.advice()))
-                        .contains("access-not-strict")
-                        .anyMatch(text -> text.contains("barred.barred")));
     }
 
     @Test
     void aRestoredCopyHasItsOwnIdentityAndARestoredOriginalItsCreator(@TempDir Path directory) throws Exception {
         AmqpServer server = extraServer(
                 node(0),
-                config -> config.strictAccess(true)
-                        .role("ann", Permission.CONSUME, "news", "monday")
+                config -> config.role("ann", Permission.CONSUME, "news", "monday")
                         .role("bob", Permission.CONSUME, "news"));
         node(0).createTopic(TopicSettings.of("news", "string"));
         Session ann = connect(url(server), "ann", null).createSession();
@@ -258,7 +221,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         """);
         ((NodeView) node(0)).importLines(export, false, line -> {});
         AmqpServer server =
-                extraServer(node(1), config -> config.strictAccess(true).role("reader", Permission.CONSUME, "old"));
+                extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "old"));
         Session session = connect(url(server), "reader", null).createSession();
 
         assertThatThrownBy(() -> session.createSharedDurableConsumer(new JmsTopic("old"), "worker"))

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.amqp.Permission;
 import io.ngrid.spi.finding.NodeCondition;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.OpensslFiles;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
@@ -72,7 +74,7 @@ class AmqpComponentTest {
     }
 
     private void configure(Map<String, String> changes) {
-        Map<String, String> file = new HashMap<>(Map.of("service.pid", AmqpFile.PID, "port", "" + port));
+        Map<String, String> file = new HashMap<>(Map.of("service.pid", AmqpFile.PID, "port", "" + port, "role.admin.send", "*"));
         file.putAll(changes);
         component.updated(FrameworkUtil.asDictionary(file));
     }
@@ -187,25 +189,50 @@ class AmqpComponentTest {
     }
 
     @Test
-    void emptyRolesMeanAdminWithAWarningUnlessAccessIsStrict() {
-        assertThat(logIn(Set.of())).isEqualTo(firstLogin);
+    @Observes(findings = "access-not-strict")
+    void switchingStrictAccessOffOnlyRaisesAFinding() {
+        configure(Map.of("strict.access", "false"));
+
+        assertThatThrownBy(() -> logIn(Set.of("Admin"))).hasMessageContaining("none of the roles [Admin]");
         assertThat(gateway().health().warnings())
                 .extracting(NodeCondition::code)
                 .containsExactly("access-not-strict");
+
+        for (Map<String, String> file : List.of(Map.of("strict.access", "true"), Map.<String, String>of())) {
+            configure(file);
+            assertThat(gateway().health().warnings()).isEmpty();
+            assertThat(gateway().problem().orElse("")).doesNotContain("not applied");
+        }
         assertThat(logIn(ADMIN)).isEqualTo(firstLogin);
-        assertThat(gateway().health().warnings()).isEmpty();
+    }
 
-        configure(Map.of("strict.access", "true"));
+    @ParameterizedTest
+    @CsvSource({"lease,''", "role.admin.send,''", "role.manager.send,none"})
+    void aFileThatGrantsNothingAdmitsNobodyAndNamesTheLines(String key, String value) {
+        component.updated(FrameworkUtil.asDictionary(Map.of("port", "" + port, key, value)));
 
-        assertThatThrownBy(() -> logIn(Set.of())).hasMessageContaining("roles is empty");
+        assertThatThrownBy(() -> logIn(Set.of("admin", "manager"))).hasMessageContaining("none of the roles");
+        assertThat(gateway().problem().orElseThrow()).contains("grants no permission", "role.admin.send = *");
+
+        configure(Map.of());
+        assertThat(logIn(ADMIN)).isEqualTo(firstLogin);
+        assertThat(gateway().problem().orElse("")).doesNotContain("grants no permission");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"role.admin.send,admin", "role.Admin.send,admin", "role.Admin.send,ADMIN", "role.manager.send,manager"})
+    void aLineGrantsOnlyItsOwnPermission(String key, String role) {
+        AmqpFile file = AmqpFile.parse(Map.of(key, "orders"));
+
+        assertThat(file.config().patterns(role, Permission.SEND)).containsExactly("orders");
+        assertThat(file.config().patterns(role, Permission.CONSUME)).isEmpty();
+        assertThat(file.config().patterns(role, Permission.CREATE)).isEmpty();
+        assertThat(file.problem()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "strict.access,true,false",
         "auto.create,false,true",
-        "role.manager.send,orders,*",
-        "Role.Admin.create,none,*",
         "realm,ldap,karaf",
         "tls.protocols,TLSv1.3,''",
         "login.check.interval,1s,10s"
@@ -235,9 +262,10 @@ class AmqpComponentTest {
 
     @Test
     void omittingAPermissionRevokesIt() {
-        configure(Map.of("role.shop.send", "*", "role.manager.create", "orders", "lease", "5s"));
+        configure(Map.of("role.shop.send", "*", "role.manager.send", "orders", "lease", "5s"));
         configure(Map.of());
 
+        assertThatThrownBy(() -> logIn(Set.of("manager"))).hasMessageContaining("none of the roles [manager]");
         assertThatThrownBy(() -> logIn(Set.of("shop"))).hasMessageContaining("none of the roles [shop]");
     }
 }

@@ -8,6 +8,7 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.spi.gateway.Wildcards;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessTest {
-    private final AccessNotices notices = new AccessNotices();
-
     @ParameterizedTest
     @CsvSource({
         "*,anything,true",
@@ -56,7 +55,7 @@ class AccessTest {
     }
 
     private Access access(AmqpConfig config, String... roles) {
-        return new Access(new Login("ann", Set.of(roles), null, null), config, notices);
+        return new Access(new Login("ann", Set.of(roles), null, null), config);
     }
 
     @ParameterizedTest
@@ -88,30 +87,23 @@ class AccessTest {
 
     @ParameterizedTest
     @CsvSource({
-        "role.shop.send, x, admin, true, true",
-        "role.shop.send, x, ADMIN, true, false",
-        "role.shop.send, x, Manager, true, false",
-        "role.admin.send, *, ADMIN, true, false",
-        "role.ADMIN.send, *, ADMIN, true, true",
-        "ROLE.ADMIN.SEND, none, admin, false, false",
-        "role.manager.send, '', manager, true, false",
-        "role.Shop.send, *, SHOP, true, true"
+        "role.shop.send, x, admin, true",
+        "role.shop.send, x, ADMIN, false",
+        "role.shop.send, x, Manager, false",
+        "role.admin.send, *, ADMIN, false",
+        "role.ADMIN.send, *, ADMIN, true",
+        "ROLE.ADMIN.SEND, none, admin, false",
+        "role.manager.send, '', manager, false",
+        "role.Shop.send, *, SHOP, true"
     })
-    void strictAccessRefusesWhatOtherwiseRaisesAFindingWithTheLine(
-            String key, String value, String role, boolean lenient, boolean strict) {
+    void accessIsStrictWhateverTheSettingSays(String key, String value, String role, boolean expected) {
         AmqpConfig.Builder config = AmqpCluster.config().settings(Map.of(key, value));
-        assertThat(access(config.strictAccess(true), role).allows(Permission.SEND, "orders"))
-                .isEqualTo(strict);
-        assertThat(notices.warning()).isEmpty();
 
-        assertThat(access(config.strictAccess(false), role).allows(Permission.SEND, "orders"))
-                .isEqualTo(lenient);
-        assertThat(notices.warning().isPresent()).isEqualTo(lenient != strict);
-        if (lenient != strict) {
-            assertThat(notices.warning().orElseThrow().advice()).contains("role." + role + ".send = *");
-            assertThat(access(config.strictAccess(true).settings(Map.of("role." + role + ".send", "*")), role)
-                            .allows(Permission.SEND, "orders"))
-                    .isTrue();
-        }
+        assertThat(List.of(
+                        config.build(),
+                        config.strictAccess(true).build(),
+                        config.strictAccess(false).build()))
+                .allSatisfy(each -> assertThat(access(each, role).allows(Permission.SEND, "orders"))
+                        .isEqualTo(expected));
     }
 }
