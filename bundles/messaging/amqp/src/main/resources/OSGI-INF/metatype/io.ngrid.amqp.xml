@@ -16,15 +16,11 @@
     </AD>
     <AD id="realm" name="realm" type="String" required="false" default="karaf" description="The JAAS realm that checks users. The users of the realm karaf are in users.properties. Allowed: name"/>
     <AD id="login.check.interval" name="login.check.interval" type="String" required="false" default="10s" description="How often the logins of open connections are checked again. 0 turns the checks off. Allowed: 0 to 1d"/>
-    <AD id="strict.access" name="strict.access" type="String" required="false" default="false" description="Enables the strict rules: an empty permission grants nothing, only roles named exactly admin and manager get the permissions of those roles, and another user's subscription needs the permission on its name. Allowed: true, false">
-      <Option label="true" value="true"/>
-      <Option label="false" value="false"/>
-    </AD>
-    <AD id="role.admin.send" name="role.admin.send" type="String" required="false" default="*" description="The queues and topics that an admin may send to; * matches any characters. Add lines for your own roles, such as role.shop.send = orders.*, invoices. Allowed: patterns, none"/>
-    <AD id="role.admin.consume" name="role.admin.consume" type="String" required="false" default="*" description="The queues and topics that an admin may consume from, browse or subscribe to. Allowed: patterns, none"/>
-    <AD id="role.admin.create" name="role.admin.create" type="String" required="false" default="*" description="The queues and topics that an admin may create. Allowed: patterns, none"/>
-    <AD id="role.manager.send" name="role.manager.send" type="String" required="false" default="*" description="The queues and topics that a manager may send to. Allowed: patterns, none"/>
-    <AD id="role.manager.consume" name="role.manager.consume" type="String" required="false" default="*" description="The queues and topics that a manager may consume from. Allowed: patterns, none"/>
+    <AD id="role.admin.send" name="role.admin.send" type="String" required="false" default="none" description="The queues and topics that an admin may send to; * matches any characters. Add lines for your own roles, such as role.shop.send = orders.*, invoices. Allowed: patterns, none"/>
+    <AD id="role.admin.consume" name="role.admin.consume" type="String" required="false" default="none" description="The queues and topics that an admin may consume from, browse or subscribe to. Allowed: patterns, none"/>
+    <AD id="role.admin.create" name="role.admin.create" type="String" required="false" default="none" description="The queues and topics that an admin may create. Allowed: patterns, none"/>
+    <AD id="role.manager.send" name="role.manager.send" type="String" required="false" default="none" description="The queues and topics that a manager may send to. Allowed: patterns, none"/>
+    <AD id="role.manager.consume" name="role.manager.consume" type="String" required="false" default="none" description="The queues and topics that a manager may consume from. Allowed: patterns, none"/>
     <AD id="auto.create" name="auto.create" type="String" required="false" default="true" description="Whether a client with the permission creates a queue or topic by using it. Allowed: true, false">
       <Option label="true" value="true"/>
       <Option label="false" value="false"/>

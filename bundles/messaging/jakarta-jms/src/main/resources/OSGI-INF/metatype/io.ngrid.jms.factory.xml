@@ -4,7 +4,7 @@
   <OCD id="io.ngrid.jms.factory" name="NGrid jms.factory" description="Another JMS connection factory, which needs a name and roles. The other options of Qpid JMS that start with jms. work too.">
     <AD id="name" name="name" type="String" required="true" description="The service property name of the javax.jms factory. Allowed: name"/>
     <AD id="jakarta.name" name="jakarta.name" type="String" required="false" default="" description="The same for the jakarta.jms factory. Allowed: name"/>
-    <AD id="roles" name="roles" type="String" required="false" default="" description="The roles of connections that name no user. At least one of these roles needs a permission. An empty value means admin, but is an error in a named factory, or with strict.access. Allowed: list"/>
+    <AD id="roles" name="roles" type="String" required="false" default="" description="The roles of connections that name no user. At least one of these roles needs a permission. An empty value is an error. Allowed: list"/>
     <AD id="pool.idle.max" name="pool.idle.max" type="String" required="false" default="8" description="The closed connections of each bundle that stay open for reuse. Allowed: 0 to 999"/>
     <AD id="jms.deserializationPolicy.allowList" name="jms.deserializationPolicy.allowList" type="String" required="false" default="java.lang\, java.math\, java.time\, java.util" description="The packages, with their subpackages, whose classes an ObjectMessage may contain. Allowed: list, *"/>
   </OCD>

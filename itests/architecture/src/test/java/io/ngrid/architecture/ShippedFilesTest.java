@@ -7,6 +7,7 @@ import io.ngrid.amqp.Authenticator;
 import io.ngrid.amqp.Permission;
 import io.ngrid.spi.settings.ConfigFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -46,6 +48,31 @@ class ShippedFilesTest {
         assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
                 .as("one key for each field but the authenticator, the roles, the policies and strictAccess")
                 .hasSize((int) settings - 4);
+    }
+
+    /** Only the lines of the file grant permissions, and an upgrade keeps the file. */
+    @Test
+    void theAmqpFileOfEveryReleaseGrantsThePermissionsOfAdminAndManager() throws Exception {
+        Class<?> amqpFile = Class.forName("io.ngrid.amqp.osgi.AmqpFile");
+        Method parse = amqpFile.getDeclaredMethod("parse", Map.class);
+        Method config = amqpFile.getDeclaredMethod("config");
+        parse.setAccessible(true);
+        config.setAccessible(true);
+        AmqpConfig defaults = AmqpConfig.builder().port(AmqpConfig.OFF).build();
+        List<String> files = Manual.files(".*/kar/.*-amqp\\.cfg|features/src/main/etc/io\\.ngrid\\.amqp\\.cfg");
+        assertThat(files).hasSizeGreaterThan(5);
+
+        for (String file : files) {
+            Properties lines = new Properties();
+            lines.load(new StringReader(Manual.read(file)));
+            AmqpConfig parsed = (AmqpConfig) config.invoke(parse.invoke(null, lines));
+            for (String role : List.of("admin", "manager")) {
+                assertThat(Permission.values())
+                        .as("%s in %s", role, file)
+                        .allSatisfy(permission -> assertThat(parsed.patterns(role, permission))
+                                .isEqualTo(defaults.patterns(role, permission)));
+            }
+        }
     }
 
     /** This file and its table are written by hand, because most keys of JMS belong to Qpid. */

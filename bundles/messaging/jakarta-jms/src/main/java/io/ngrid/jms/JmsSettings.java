@@ -56,11 +56,11 @@ record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, Stri
 
     /** Rejects an edit that selects the default role by omitting the key, as a half-written file does. */
     static void refuseLostRoles(ConfigFile previous, ConfigFile next) {
-        if (previous.has(ROLES) && !next.has(ROLES) && !previous.delivered(ROLES).equals("admin")) {
+        if (previous.has(ROLES)
+                && !next.has(ROLES)
+                && !previous.delivered(ROLES).equals("admin")) {
             throw next.error(
-                    ROLES,
-                    "is missing, and its default grants more; restore the line, or write roles = admin",
-                    null);
+                    ROLES, "is missing, and its default grants more; restore the line, or write roles = admin", null);
         }
     }
 

@@ -61,11 +61,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     /** Kept after a deletion, because some tools replace a file by deleting it first. */
     private @Nullable AmqpFile applied;
 
-    private record Running(
-            AmqpFile file,
-            AmqpServer server,
-            LocalLogins logins,
-            ServiceRegistration<?> service) {}
+    private record Running(AmqpFile file, AmqpServer server, LocalLogins logins, ServiceRegistration<?> service) {}
 
     @Activate
     public AmqpComponent(BundleContext context, @Reference ConfigurationAdmin admin) {
@@ -125,10 +121,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
             LOG.error("{}", problem);
         }
         publishRefusal(applied == null ? null : problem);
-        gateway.show(
-                running == null ? null : running.server(),
-                running == null ? null : running.file(),
-                problem);
+        gateway.show(running == null ? null : running.server(), running == null ? null : running.file(), problem);
     }
 
     private void publishRefusal(@Nullable String reason) {

@@ -44,7 +44,8 @@ record AmqpFile(
         Map<String, String> settings = new HashMap<>();
         properties.forEach((key, value) -> settings.put(key, ConfigFile.text(value)));
         settings.keySet().removeIf(key -> key.matches("(?i)\\W*realm")); // it may follow a byte order mark
-        AmqpConfig.Builder builder = withoutPermissions().settings(settings).authenticator(new JaasAuthenticator(realm));
+        AmqpConfig.Builder builder =
+                withoutPermissions().settings(settings).authenticator(new JaasAuthenticator(realm));
         AmqpConfig config;
         try {
             config = builder.build();
@@ -78,9 +79,10 @@ record AmqpFile(
 
     /** Returns why no client can log in, if the file gives no role a permission. */
     Optional<String> problem() {
-        boolean grants = new ConfigFile(settings).otherKeys().stream()
-                .map(ROLE_KEY::matcher)
-                .anyMatch(key -> key.matches() && hasPermission(config, key.group(1)));
+        boolean grants = new ConfigFile(settings)
+                .otherKeys().stream()
+                        .map(ROLE_KEY::matcher)
+                        .anyMatch(key -> key.matches() && hasPermission(config, key.group(1)));
         return grants
                 ? Optional.empty()
                 : Optional.of("No client can log in, because etc/" + NAME + " grants no permission. Add a line for each"

@@ -227,8 +227,7 @@ class PermissionsTest {
                             t.read(s.createConsumer(temporary));
                         },
                         t -> t.hasRead),
-                new Operation(
-                        "consume", CONSUME, filled, (t, s) -> t.read(s.createConsumer(t.queue)), stored.negate()),
+                new Operation("consume", CONSUME, filled, (t, s) -> t.read(s.createConsumer(t.queue)), stored.negate()),
                 new Operation(
                         "browse",
                         CONSUME,
@@ -308,11 +307,7 @@ class PermissionsTest {
                         },
                         deleted),
                 new Operation(
-                        "delete another user's shared one",
-                        byName,
-                        PermissionsTest::shared,
-                        unsubscribe,
-                        deleted),
+                        "delete another user's shared one", byName, PermissionsTest::shared, unsubscribe, deleted),
                 new Operation(
                         "use another user's, with a client ID",
                         byName,
@@ -320,11 +315,7 @@ class PermissionsTest {
                         (t, s) -> t.read(s.createDurableConsumer(t.topic, t.id)),
                         emptied),
                 new Operation(
-                        "share another user's, with a client ID",
-                        byName,
-                        PermissionsTest::unshared,
-                        join,
-                        emptied),
+                        "share another user's, with a client ID", byName, PermissionsTest::unshared, join, emptied),
                 new Operation(
                         "delete another user's, with a client ID",
                         byName,

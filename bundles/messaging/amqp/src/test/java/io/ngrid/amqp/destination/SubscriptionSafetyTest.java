@@ -122,8 +122,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
     @Test
     void theServerChecksEveryConsumerOfADeclaredSubscription() throws Exception {
         node(0).topic("guarded", Codecs.string()).subscribe("audit", HeaderFilter.ALL);
-        AmqpServer server =
-                extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "guarded"));
+        AmqpServer server = extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "guarded"));
         Topic topic = new JmsTopic("guarded");
         session(0, null).createSharedDurableConsumer(topic, "audit");
 
@@ -138,8 +137,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         DistributedTopic<String> bypassed = node(0).topic("bypassed", Codecs.string());
         bypassed.subscribe("archive.all", HeaderFilter.ALL);
         Topic topic = new JmsTopic("bypassed");
-        AmqpServer server = extraServer(
-                node(0), config -> config.role("reader", Permission.CONSUME, "bypassed"));
+        AmqpServer server = extraServer(node(0), config -> config.role("reader", Permission.CONSUME, "bypassed"));
         Session session = connect(url(server), "reader", "archive").createSession();
 
         assertThatThrownBy(() -> session.createDurableConsumer(topic, "all"))
@@ -220,8 +218,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         {"queue":"old.worker","codec":"string","topic":"old"}
         """);
         ((NodeView) node(0)).importLines(export, false, line -> {});
-        AmqpServer server =
-                extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "old"));
+        AmqpServer server = extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "old"));
         Session session = connect(url(server), "reader", null).createSession();
 
         assertThatThrownBy(() -> session.createSharedDurableConsumer(new JmsTopic("old"), "worker"))

@@ -74,7 +74,8 @@ class AmqpComponentTest {
     }
 
     private void configure(Map<String, String> changes) {
-        Map<String, String> file = new HashMap<>(Map.of("service.pid", AmqpFile.PID, "port", "" + port, "role.admin.send", "*"));
+        Map<String, String> file =
+                new HashMap<>(Map.of("service.pid", AmqpFile.PID, "port", "" + port, "role.admin.send", "*"));
         file.putAll(changes);
         component.updated(FrameworkUtil.asDictionary(file));
     }
@@ -231,11 +232,7 @@ class AmqpComponentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "auto.create,false,true",
-        "realm,ldap,karaf",
-        "tls.protocols,TLSv1.3,''",
-        "login.check.interval,1s,10s"
+    @CsvSource({"auto.create,false,true", "realm,ldap,karaf", "tls.protocols,TLSv1.3,''", "login.check.interval,1s,10s"
     })
     void onlyAnExplicitLineWidensAccess(String key, String narrow, String wide) throws IOException {
         configure(Map.of(key, narrow));
