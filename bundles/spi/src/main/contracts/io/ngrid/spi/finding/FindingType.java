@@ -285,6 +285,12 @@ public enum FindingType {
                     + " always apply.",
             "Remove strict.access from etc/io.ngrid.amqp.cfg, the variable NGRID_AMQP_STRICT_ACCESS, or the call of strictAccess."
                     + " If a client is refused, grant the permission that the log names."),
+    DEFAULT_PASSWORD(
+            Section.CONFIGURATION_WARNING,
+            "A node's `etc/users.properties` has the user `karaf` with the password `karaf`. NGrid's AMQP server, console and HTTP"
+                    + " API accept this login only from loopback addresses, but Karaf's SSH and JMX do not restrict it.",
+            "Change that password in etc/users.properties, or remove the user. Until then, anyone who can reach Karaf's SSH or JMX"
+                    + " port can log in, whereas AMQP and HTTP clients on other machines are refused."),
     FILE_AMBIGUOUS(
             Section.CONFIGURATION_WARNING,
             "A file has [two values for a key](editing-files.md#one-line-per-key), [several"

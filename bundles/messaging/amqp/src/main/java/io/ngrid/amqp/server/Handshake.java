@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.login.ShippedLogin;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -164,6 +165,8 @@ final class Handshake implements FrameReader.Stage {
             deny("a client", SaslCode.AUTH, "the user name or password is missing", null);
         } else if (!parts[0].isEmpty() && !parts[0].equals(parts[1])) {
             deny(parts[1], SaslCode.AUTH, "a user cannot act as another one", null);
+        } else if (ShippedLogin.isRefused(parts[1], parts[2], ipAddress())) {
+            deny(parts[1], SaslCode.AUTH, ShippedLogin.REASON, null);
         } else {
             CompletableFuture<Optional<Login>> result = realm.login(parts[1], parts[2]);
             check = result;
@@ -172,6 +175,12 @@ final class Handshake implements FrameReader.Stage {
             var unused = result.whenComplete(
                     (login, failure) -> EventLoops.execute(channel.eventLoop(), () -> checked(user, login, failure)));
         }
+    }
+
+    private String ipAddress() {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                ? NetUtil.toAddressString(remote.getAddress())
+                : "";
     }
 
     private void checked(String user, Optional<Login> login, @Nullable Throwable failure) {

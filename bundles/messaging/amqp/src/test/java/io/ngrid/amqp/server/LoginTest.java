@@ -9,13 +9,18 @@ import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.qpid.protonj2.buffer.ProtonBuffer;
 import org.apache.qpid.protonj2.types.Binary;
@@ -27,6 +32,9 @@ import org.apache.qpid.protonj2.types.security.SaslOutcome;
 import org.apache.qpid.protonj2.types.security.SaslResponse;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
 import org.junit.jupiter.api.Test;
+import shaded.io.ngrid.amqp.netty.buffer.ByteBuf;
+import shaded.io.ngrid.amqp.netty.buffer.ByteBufUtil;
+import shaded.io.ngrid.amqp.netty.channel.embedded.EmbeddedChannel;
 
 class LoginTest extends ScriptedServer {
     @Test
@@ -82,6 +90,45 @@ class LoginTest extends ScriptedServer {
                     .isEqualTo(outcomes.get(client.getKey()));
         }
         assertThat(server().count(Counter.LOGINS_FAILED)).isEqualTo(6);
+    }
+
+    @Test
+    void theShippedLoginWorksFromLoopback() throws IOException {
+        start(config -> config.authenticator(Authenticator.of("karaf", "karaf", "admin")));
+
+        assertThat(socket().startSasl().sasl(RawClient.plain("karaf", "karaf"))).isEqualTo(SaslCode.OK);
+    }
+
+    @Test
+    void theShippedLoginIsAWrongPasswordForOtherMachines() {
+        List<String> asked = new ArrayList<>();
+        Realm realm = (user, password) -> {
+            asked.add(password);
+            return CompletableFuture.completedFuture(Optional.empty());
+        };
+
+        assertThat(remoteAnswer(realm, "karaf")).isEqualTo(remoteAnswer(realm, "wrong"));
+        assertThat(asked).containsExactly("wrong");
+        assertThat(server().count(Counter.LOGINS_FAILED)).isEqualTo(2);
+    }
+
+    /** The channel has no socket, so the test needs no second address. */
+    private byte[] remoteAnswer(Realm realm, String password) {
+        EmbeddedChannel channel = new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress("192.0.2.1", 40_000);
+            }
+        };
+        byte[] frame = Frames.encode(FrameReader.SASL, RawClient.plain("karaf", password));
+        new Handshake(server().context(), realm, channel).frame(frame, 8);
+        channel.runPendingTasks();
+        channel.advanceTimeBy(Handshake.PENALTY.toNanos(), TimeUnit.NANOSECONDS);
+        channel.runPendingTasks();
+        ByteBuf answer = channel.readOutbound();
+        byte[] bytes = ByteBufUtil.getBytes(answer);
+        channel.finishAndReleaseAll();
+        return bytes;
     }
 
     @Test

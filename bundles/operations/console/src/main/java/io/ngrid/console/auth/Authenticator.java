@@ -6,8 +6,10 @@ import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.HttpException;
 import io.ngrid.console.http.Request;
 import io.ngrid.spi.admin.Role;
+import io.ngrid.spi.login.ShippedLogin;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -21,6 +23,7 @@ public final class Authenticator {
 
     private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
     private static final String BASIC = "Basic ";
+    private static final List<String> PROXY_HEADERS = List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
 
     private final ConcurrencyLimit checks = new ConcurrencyLimit(16, "password checks");
     private final Realm realm;
@@ -53,6 +56,7 @@ public final class Authenticator {
         return SessionCookie.read(request)
                 .flatMap(token -> sessions.user(
                         token,
+                        client(request),
                         (name, password) -> roles(request, name, password, () -> {})
                                 .flatMap(Role::highest)
                                 .map(role -> new User(name, role))))
@@ -100,11 +104,18 @@ public final class Authenticator {
                     .exception("too many failed logins; try again in " + seconds + " s")
                     .with("Retry-After", Long.toString(seconds));
         }
+        boolean refused = ShippedLogin.isRefused(name, password, client(request));
         // During an outage, the realm's other login modules still check passwords, so guesses must remain limited.
-        Optional<Set<String>> roles = roles(request, name, password, () -> throttle.failed(request.address(), name));
+        Optional<Set<String>> roles = refused
+                ? Optional.empty()
+                : roles(request, name, password, () -> throttle.failed(request.address(), name));
         if (roles.isEmpty()) {
             throttle.failed(request.address(), name);
-            LOG.warn("console login failed: user={} address={}", Printable.value(name), request.address());
+            LOG.warn(
+                    "console login failed: user={} address={}{}",
+                    Printable.value(name),
+                    request.address(),
+                    refused ? ": " + ShippedLogin.REASON : "");
             throw unauthenticated(request, "the user name or password is wrong");
         }
         return new User(
@@ -126,6 +137,11 @@ public final class Authenticator {
             throw Failure.UNAVAILABLE.exception(
                     "the password cannot be checked, because Karaf's realm cannot reach its users; see the node's log");
         }
+    }
+
+    /** Returns the client's address, or nothing behind a proxy. The content of these headers is ignored, because a client can forge it. */
+    private static String client(Request request) {
+        return PROXY_HEADERS.stream().allMatch(name -> request.header(name).isEmpty()) ? request.address() : "";
     }
 
     private static boolean isFromPage(Request request) {

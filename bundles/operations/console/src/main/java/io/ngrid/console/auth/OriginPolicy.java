@@ -3,6 +3,7 @@ package io.ngrid.console.auth;
 import io.ngrid.api.Printable;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.Request;
+import io.ngrid.spi.login.Loopback;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
@@ -17,7 +18,6 @@ public final class OriginPolicy {
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
     private static final Pattern LOCAL_NAME_OR_ADDRESS =
             Pattern.compile("localhost|[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]+]");
-    private static final Pattern LOOPBACK = Pattern.compile("127(\\.[0-9]{1,3}){3}|\\[?(::|(0:){7})1]?");
 
     private final Function<String, @Nullable String> properties;
 
@@ -28,8 +28,7 @@ public final class OriginPolicy {
 
     /** Checks the client's address and the host name that it used. */
     public void checkConnection(Request request) {
-        if (!property(REMOTE, "true").strip().equalsIgnoreCase("true")
-                && !LOOPBACK.matcher(request.address()).matches()) {
+        if (!property(REMOTE, "true").strip().equalsIgnoreCase("true") && !Loopback.matches(request.address())) {
             throw Failure.FORBIDDEN.exception("The console accepts only connections from this machine. Use a tunnel,"
                     + " or set NGRID_CONSOLE_REMOTE=true (system property " + REMOTE + ").");
         }

@@ -1,5 +1,6 @@
 package io.ngrid.console.auth;
 
+import io.ngrid.spi.login.ShippedLogin;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,16 +47,21 @@ final class Sessions {
     /**
      * Returns the user of a session.
      *
+     * @param client the address of the client, which may differ from the one that has logged in
      * @param recheck logs in again with name and password, so that changes in the realm take effect; called without a lock
      */
-    Optional<User> user(SessionToken token, BiFunction<String, String, Optional<User>> recheck) {
+    Optional<User> user(SessionToken token, String client, BiFunction<String, String, Optional<User>> recheck) {
         long now = millis.getAsLong();
         Session session = use(token, now);
         if (session == null) {
             return Optional.empty();
         }
+        String password = token.decrypt(session.password);
+        if (ShippedLogin.isRefused(session.user.name(), password, client)) {
+            return Optional.empty();
+        }
         if (now - session.checked >= RECHECK_MILLIS) {
-            Optional<User> current = recheck.apply(session.user.name(), token.decrypt(session.password));
+            Optional<User> current = recheck.apply(session.user.name(), password);
             if (current.isEmpty()) {
                 close(token);
                 return current;

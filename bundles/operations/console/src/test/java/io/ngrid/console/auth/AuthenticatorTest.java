@@ -6,9 +6,11 @@ import static io.ngrid.console.http.Requests.via;
 import static io.ngrid.console.http.Requests.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.ngrid.console.http.HttpException;
 import io.ngrid.console.http.Request;
+import io.ngrid.console.http.Response;
 import io.ngrid.spi.admin.Role;
 import java.util.HashMap;
 import java.util.List;
@@ -21,10 +23,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthenticatorTest {
     private static final String PASSWORD = "sé:cret";
+    private static final String REMOTE = "192.0.2.1";
     private static final Request PAGE = with("X-NGrid-Console", "1");
 
     private final AtomicLong now = new AtomicLong(-1_000_000);
@@ -36,7 +40,7 @@ class AuthenticatorTest {
                     throw new Realm.OutageException(new IllegalStateException("no directory"));
                 }
                 return Optional.ofNullable(roles.get(user))
-                        .filter(found -> password.equals(PASSWORD) || password.isEmpty());
+                        .filter(found -> password.equals(PASSWORD) || password.equals("karaf") || password.isEmpty());
             },
             now::get);
 
@@ -65,6 +69,48 @@ class AuthenticatorTest {
                         HttpException.class,
                         e -> assertThat(e.response().headers().get("WWW-Authenticate"))
                                 .startsWith("Cookie"));
+    }
+
+    @Test
+    void theShippedLoginIsAWrongPasswordForOtherMachines() {
+        roles.put("karaf", Set.of("admin"));
+        Request shipped = with("Authorization", basic("karaf", "karaf"));
+        Request changed = with("Authorization", basic("karaf", PASSWORD));
+
+        assertThat(statusOf(shipped)).isEqualTo(200);
+        assertThat(statusOf(via(REMOTE, false, changed))).isEqualTo(200);
+        assertThat(refusal(via(REMOTE, false, shipped)))
+                .usingRecursiveComparison()
+                .isEqualTo(refusal(via(REMOTE, false, with("Authorization", basic("karaf", "wrong")))));
+        assertThat(status(() -> authenticator.logIn(via(REMOTE, false, PAGE), "karaf", "karaf")))
+                .isEqualTo(401);
+    }
+
+    private Response refusal(Request request) {
+        return assertThrows(HttpException.class, () -> authenticator.authenticate(request))
+                .response();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Forwarded,for=192.0.2.1", "X-Forwarded-For,127.0.0.1", "X-Real-IP,192.0.2.1", "Via,1.1 proxy"})
+    void aLocalProxyDoesNotPassTheShippedLogin(String header, String value) {
+        roles.put("karaf", Set.of("admin"));
+
+        assertThat(statusOf(with("Authorization", basic("karaf", "karaf"), header, value)))
+                .isEqualTo(401);
+        assertThat(statusOf(with("Authorization", basic("karaf", PASSWORD), header, value)))
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aSessionOfTheShippedLoginWorksOnlyOnLoopback() {
+        roles.put("karaf", Set.of("admin"));
+        String cookie = authenticator.logIn(PAGE, "karaf", "karaf").cookie().split(";", 2)[0];
+        Request session = with("X-NGrid-Console", "1", "Cookie", cookie);
+
+        assertThat(statusOf(via(REMOTE, false, session))).isEqualTo(401);
+        assertThat(statusOf(session)).isEqualTo(200);
+        assertThat(statusOf(via(REMOTE, false, session("alice")))).isEqualTo(200);
     }
 
     @Test
@@ -163,9 +209,9 @@ class AuthenticatorTest {
                 .mapToObj(i -> sessions.open(new User("user-" + i, Role.VIEWER), PASSWORD))
                 .toList();
 
-        assertThat(sessions.user(tokens.get(0), (name, password) -> Optional.empty()))
+        assertThat(sessions.user(tokens.get(0), REMOTE, (name, password) -> Optional.empty()))
                 .isEmpty();
-        assertThat(sessions.user(tokens.get(1), (name, password) -> Optional.empty()))
+        assertThat(sessions.user(tokens.get(1), REMOTE, (name, password) -> Optional.empty()))
                 .isPresent();
     }
 

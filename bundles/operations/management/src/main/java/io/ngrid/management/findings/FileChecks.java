@@ -20,9 +20,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds mistakes in NGrid's files that the bundles which read them cannot refuse, because Karaf hides them or earlier releases accepted them. */
+/** Finds mistakes in the files of etc that the bundles which read them cannot refuse, because Karaf hides them or earlier releases accepted them. */
 public final class FileChecks {
     private static final Pattern PATTERN_KEY = Pattern.compile("(?i)role\\..*|roles|pattern|filter");
 
@@ -34,6 +35,7 @@ public final class FileChecks {
 
     private final @Nullable Path etc;
     private final ReentrantLock lock = new ReentrantLock();
+    private final ShippedLoginCheck shippedLogin = new ShippedLoginCheck();
     private Map<Path, String> versions = Map.of();
     private volatile Result result = new Result(List.of(), List.of());
 
@@ -48,6 +50,7 @@ public final class FileChecks {
             if (etc == null) {
                 return;
             }
+            shippedLogin.refresh(etc);
             Result next = new Result(new ArrayList<>(), new ArrayList<>());
             try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*")) {
                 Map<Path, String> current = new TreeMap<>();
@@ -79,7 +82,8 @@ public final class FileChecks {
 
     /** The files that probably do not mean what their author intended, as of the last {@link #refresh}. Does not block. */
     List<NodeCondition> conditions() {
-        return result.doubts();
+        return Stream.concat(result.doubts().stream(), shippedLogin.condition().stream())
+                .toList();
     }
 
     private static void check(Path file, Result result) throws IOException {

@@ -15,8 +15,11 @@ import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.settings.RefusedFiles.Cause;
 import io.ngrid.spi.settings.RefusedFiles.Refusal;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -33,9 +36,14 @@ class PeerFindingsTest {
             FindingType.LISTENER_REFUSED,
             FindingType.GATEWAY,
             FindingType.CERTIFICATE,
+            FindingType.DEFAULT_PASSWORD,
             FindingType.LOGINS_FAILING);
 
     private volatile List<Refusal> refusals = List.of();
+
+    @TempDir
+    private Path etc;
+
     private TestCluster cluster;
     private ManagementService first;
     private ManagementService second;
@@ -47,6 +55,11 @@ class PeerFindingsTest {
             @Override
             public List<Refusal> refusals() {
                 return refusals;
+            }
+
+            @Override
+            public Path etc() {
+                return etc;
             }
         });
         second = new ManagementService((NodeView) cluster.node(2));
@@ -83,6 +96,22 @@ class PeerFindingsTest {
 
         refusals = List.of();
         first.removeGateway(gateway);
+        assertThat(findings(first)).isEmpty();
+        awaitOnSecond(List.of());
+    }
+
+    @Test
+    @Observes(findings = "default-password")
+    void theShippedPasswordIsReportedUntilItIsChanged() throws IOException {
+        Path users = Files.writeString(etc.resolve("users.properties"), "karaf = karaf,_g_:admingroup\n");
+        first.monitoring().statusNow();
+
+        List<Finding> own = findings(first);
+        assertThat(own).extracting(Finding::code, Finding::name).containsExactly(tuple("default-password", "node-1"));
+        awaitOnSecond(own);
+
+        Files.writeString(users, "karaf = another one,_g_:admingroup\n");
+        first.monitoring().statusNow();
         assertThat(findings(first)).isEmpty();
         awaitOnSecond(List.of());
     }
