@@ -59,10 +59,10 @@ class ShippedFilesTest {
         parse.setAccessible(true);
         config.setAccessible(true);
         AmqpConfig defaults = AmqpConfig.builder().port(AmqpConfig.OFF).build();
-        List<String> files = Manual.files(".*/kar/.*-amqp\\.cfg|features/src/main/etc/io\\.ngrid\\.amqp\\.cfg");
+        List<Path> files = Manual.files(".*/kar/.*-amqp\\.cfg|features/src/main/etc/io\\.ngrid\\.amqp\\.cfg");
         assertThat(files).hasSizeGreaterThan(5);
 
-        for (String file : files) {
+        for (Path file : files) {
             Properties lines = new Properties();
             lines.load(new StringReader(Manual.read(file)));
             AmqpConfig parsed = (AmqpConfig) config.invoke(parse.invoke(null, lines));

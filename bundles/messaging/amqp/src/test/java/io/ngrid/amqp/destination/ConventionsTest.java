@@ -322,11 +322,11 @@ class ConventionsTest extends ClientsOnThreeNodes {
         topic.publish("second");
 
         Session stranger = user("reader", Map.of(Permission.CONSUME, List.of("rates")));
-        MessageConsumer own = stranger.createDurableConsumer(stranger.createTopic("rates"), "daily");
-        topic.publish("third");
+        assertThatThrownBy(() -> stranger.createDurableConsumer(stranger.createTopic("rates"), "daily"))
+                .hasMessageContaining("lacks the permission consume for rates.app.daily");
 
-        assertThat(text(own)).isEqualTo("third");
-        assertThat(declared).containsExactly("second", "third");
+        assertThat(topic.subscriptions()).hasSize(1);
+        assertThat(declared).containsExactly("second");
     }
 
     @Test
