@@ -96,6 +96,13 @@
       <key>log4j2.logger.ariesjmx.filter.stop.onMismatch</key>
       <value>NEUTRAL</value>
     </edit>
+    <!-- Jolokia ignores Karaf's access lists. As a system property, this also applies if org.jolokia.osgi.cfg is replaced. -->
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>org.jolokia.policyLocation</key>
+      <value>file:${karaf.etc}/jolokia-access.xml</value>
+    </edit>
     <!-- / redirects to the console. -->
     <edit>
       <file>system.properties</file>

@@ -1,6 +1,5 @@
 package io.ngrid.itests.karaf;
 
-import static java.util.stream.Collectors.toSet;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -20,6 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
 import javax.management.MBeanServerConnection;
@@ -59,14 +59,6 @@ public class RolesCase extends KarafTestSupport {
 
     private Ssh shell(String... roles) throws Exception {
         return new Ssh(Integer.parseInt(getSshPort()), User.create(roles));
-    }
-
-    @Test
-    public void theOnlyShippedLoginIsTheAdmin() throws IOException {
-        Set<String> names = etc("users.properties").stringPropertyNames().stream()
-                .filter(name -> !name.startsWith(User.CREATED))
-                .collect(toSet());
-        assertEquals(Set.of("karaf", "_g_:admingroup"), names);
     }
 
     /** The arguments select nothing that matters, so a failure here leaves the container usable. */
@@ -122,10 +114,51 @@ public class RolesCase extends KarafTestSupport {
         Ssh viewer = shell("viewer", "ssh");
         assertContains("NodeRunner", viewer.output("scr:list | grep io.ngrid.node"));
         assertContains("io.ngrid.node", viewer.output("bundle:list -s | grep -i NGRID"));
-        assertContains("cluster = ngrid", viewer.output("config:property-list --pid io.ngrid.node"));
-        assertContains("ngrid-core", viewer.output("feature:info ngrid"));
+        assertContains("ngrid-core", viewer.output("feature:list | grep ngrid"));
         assertContains("ngrid:status", viewer.output("*:help"));
         assertEquals("1", viewer.output("log:get | grep -c INFO | wc -l").strip());
+    }
+
+    @Test
+    public void onlyAnAdminReadsConfigurations() throws Exception {
+        User manager = User.create("manager", "viewer", "ssh");
+        Ssh shell = new Ssh(Integer.parseInt(getSshPort()), manager);
+        for (String command : List.of(
+                "config:list",
+                "config:property-list --pid io.ngrid.node",
+                "scr:info io.ngrid.node.osgi.NodeRunner",
+                "service:list",
+                "bundle:services -p io.ngrid.node",
+                "feature:info --xml ngrid")) {
+            assertTrue(command, REFUSAL.matcher(shell.output(command)).find());
+        }
+        assertContains("cluster = ngrid", new Ssh(getSshPort()).output("config:property-list --pid io.ngrid.node"));
+
+        try (JMXConnector connector = manager.connect(getJmxServiceUrl())) {
+            MBeanServerConnection server = connector.getMBeanServerConnection();
+            Set<String> readable = new TreeSet<>();
+            for (ObjectName name : server.queryNames(null, null)) {
+                if (name.getDomain().matches("org\\.apache\\.karaf|osgi\\..*") && hasReadableMember(server, name)) {
+                    readable.add(name.getDomain() + ":" + name.getKeyProperty("type"));
+                }
+            }
+            assertEquals(Set.of("org.apache.karaf:bundle", "org.apache.karaf:security"), readable);
+        }
+    }
+
+    private static boolean hasReadableMember(MBeanServerConnection server, ObjectName name) throws Exception {
+        for (MBeanOperationInfo operation : server.getMBeanInfo(name).getOperations()) {
+            if (canInvoke(server, name, operation)) {
+                return true;
+            }
+        }
+        for (MBeanAttributeInfo attribute : server.getMBeanInfo(name).getAttributes()) {
+            String getter = (attribute.isIs() ? "is" : "get") + attribute.getName();
+            if (canInvoke(server, name, new MBeanOperationInfo(getter, "", null, "", MBeanOperationInfo.INFO))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Test

@@ -142,10 +142,28 @@ class RolesIT {
             assertLowestRole(request.getKey(), request.getValue(), user -> mayRequest(user, request.getKey()));
         }
         assertLowestRole("a rule for arguments", "manager", user -> mayCall(user, bean -> bean.createQueue("new", "")));
+
+        for (String user : USERS) {
+            for (String request : List.of(
+                    "exec/org.apache.karaf:type=bundle,name=root/stop/io.ngrid.console",
+                    "exec/org.apache.karaf:type=config,name=root/listProperties/org.jolokia.osgi",
+                    "exec/java.lang:type=Memory/gc",
+                    "write/java.lang:type=Memory/Verbose/true",
+                    "read/java.lang:type=Runtime/SystemProperties")) {
+                assertThat(jolokia(user, request)).as("%s: %s", user, request).contains("\"status\":403");
+            }
+        }
+        for (String request : List.of("Memory", "Runtime/Uptime", "GarbageCollector,name=*/CollectionCount")) {
+            assertThat(jolokia("viewer", "read/java.lang:type=" + request)).contains("\"status\":200");
+        }
+    }
+
+    private String jolokia(String user, String path) throws Exception {
+        return Loopback.get(node.httpPort(), "/jolokia/" + path, user).body();
     }
 
     private boolean mayRequest(String user, String path) throws Exception {
-        String answer = Loopback.get(node.httpPort(), "/jolokia/" + path, user).body();
+        String answer = jolokia(user, path);
         assertThat(answer).containsAnyOf("\"status\":200", "lacks the role");
         return answer.contains("\"status\":200");
     }
