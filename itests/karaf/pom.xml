@@ -197,18 +197,6 @@
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-      </testResource>
-      <testResource>
-        <!-- KarafTestSupport puts this file into every container. -->
-        <directory>../../karaf-assembly/src/main/resources</directory>
-        <includes>
-          <include>etc/users.properties</include>
-        </includes>
-      </testResource>
-    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.servicemix.tooling</groupId>

@@ -13,5 +13,5 @@
   <artifactId>ngrid-launcher</artifactId>
 
   <name>NGrid :: Launcher</name>
-  <description>Runs the offline tools from a container's bundles, for the scripts of Unix and Windows</description>
+  <description>Runs the offline tools from a container's bundles, for the scripts of Unix and Windows, and generates the distribution's password</description>
 </project>

@@ -35,6 +35,13 @@
              value="&#10;setupToolOptions &quot;$@&quot;&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
     <chmod dir="${home}/bin" includes="client,instance,karaf,shell" perm="755"/>
 
+    <concat destfile="${home}/bin/inc" append="true">
+      <fileset file="${module}/src/build/first-start.sh"/>
+    </concat>
+    <replace file="${home}/bin/start" token="&#10;main &quot;$@&quot;" value="&#10;generatePassword&#10;main &quot;$@&quot;"
+             failOnNoReplacements="true"/>
+    <chmod file="${home}/bin/start" perm="755"/>
+
     <!-- The pager and the terminal settings of Karaf's login script need the role admin. Other users keep the defaults. -->
     <replace file="${home}/etc/shell.init.script" token="*:help $args | more" value="*:help $args" failOnNoReplacements="true"/>
     <replaceregexp file="${home}/etc/shell.init.script" flags="s" encoding="UTF-8" match="  # On 256 colors.*?(  setopt group.*-or-search)"
@@ -43,6 +50,10 @@
     <!-- The feature installs it too, but the scripts need it before the first start. -->
     <copy file="${home}/system/io/ngrid/ngrid-launcher/${project.version}/ngrid-launcher-${project.version}.jar"
           tofile="${home}/bin/ngrid-launcher.jar" overwrite="true"/>
+    <!-- Here, Karaf runs its activator, which generates the password. -->
+    <copy file="${home}/bin/ngrid-launcher.jar" todir="${home}/lib/boot" overwrite="true"/>
+    <!-- For ngrid-run, whose user may be unable to read the file in etc after a first start. -->
+    <copy file="${home}/etc/users.properties" tofile="${home}/lib/users.properties" overwrite="true"/>
 
     <copy todir="${home}">
       <fileset dir="${module}/.." includes="LICENSE,NOTICE,README.md"/>

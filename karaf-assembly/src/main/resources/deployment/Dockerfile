@@ -2,7 +2,15 @@
 #
 #   docker build -f deployment/Dockerfile -t ngrid .
 #
-FROM eclipse-temurin:17-jre-noble
+FROM eclipse-temurin:17-jre-noble AS base
+
+# A trial of the distribution has generated a password. This stage removes it, so that no layer of the image contains it.
+FROM base AS configuration
+COPY etc /opt/ngrid/etc
+RUN sed -i -E 's/^karaf *= *generated-[0-9a-f]{32},/#karaf = GENERATED,/' /opt/ngrid/etc/users.properties \
+ && chmod 644 /opt/ngrid/etc/users.properties
+
+FROM base
 
 # The health check of compose.yaml needs curl.
 RUN command -v curl \
@@ -14,7 +22,7 @@ RUN useradd --uid 10001 --gid 0 --no-create-home --home-dir /var/lib/ngrid --she
 
 COPY bin /opt/ngrid/bin
 COPY deploy /opt/ngrid/deploy
-COPY etc /opt/ngrid/etc
+COPY --from=configuration /opt/ngrid/etc /opt/ngrid/etc
 COPY lib /opt/ngrid/lib
 COPY system /opt/ngrid/system
 COPY LICENSE NOTICE THIRD-PARTY-NOTICES.txt sbom.cdx.json /opt/ngrid/

@@ -12,7 +12,6 @@ x-environment: &environment
   # AMQP with TLS, for clients on this network. They need a user; see docs/operate/deployment.md.
   NGRID_AMQP_HOST: 0.0.0.0
   NGRID_AMQP_PORT: 5671
-  NGRID_AMQP_STRICT_ACCESS: "true"
   # A backup every night, in a volume that all nodes share; see docs/operate/containers.md.
   NGRID_BACKUP_CRON: 30 2 * * *
   NGRID_BACKUP_DIRECTORY: /backup

@@ -152,8 +152,6 @@ spec:
               value: 0.0.0.0
             - name: NGRID_AMQP_PORT
               value: "5671"
-            - name: NGRID_AMQP_STRICT_ACCESS
-              value: "true"
             - name: NGRID_AMQP_TLS_CERTIFICATE
               value: /etc/ngrid/tls/tls.crt
             - name: NGRID_AMQP_TLS_KEY

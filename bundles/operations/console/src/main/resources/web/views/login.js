@@ -46,7 +46,12 @@ export function loginView(remark, redraw, done) {
       h(
         "form.card.stack",
         { method: "post", onsubmit: submit },
-        h("div", null, h("h1", null, "Log in"), h("p.muted", null, "Use your Karaf account on this node.")),
+        h(
+          "div",
+          null,
+          h("h1", null, "Log in"),
+          h("p.muted", null, "Use your Karaf account. The password of karaf is in this node's etc/users.properties."),
+        ),
         remark && notice("info", remark),
         field("user", "User", "text", "username"),
         field("password", "Password", "password", "current-password"),

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -52,6 +53,7 @@ public final class KarafCluster {
     /** As {@link #layOut(int, String)}, optionally with an HTTP port for each node. */
     void layOut(int count, String queue, boolean http) throws IOException {
         int[] ports = freePorts(count * 5);
+        String password = UUID.randomUUID().toString(); // one for all consoles
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             peers.add("127.0.0.1:" + ports[4 * i]);
@@ -72,6 +74,7 @@ public final class KarafCluster {
                             "peers",
                             String.join(", ", peers)));
             instance.edit("io.ngrid.queue-" + queue + ".cfg", Map.of("name", queue, "codec", "string"));
+            instance.setPassword(password);
             instance.bootFeature("ngrid-examples");
             if (http) {
                 instance.enableHttp(ports[4 * count + i]);

@@ -2,13 +2,16 @@ package io.ngrid.demo;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * {@code bin/karaf server}, so that the child process is the JVM itself.
  */
 public final class KarafInstance {
+    static final String USER = "karaf";
+
     private static final String FELIX_HTTP = "org.apache.felix.http.cfg";
 
     private final Path home;
@@ -136,7 +141,42 @@ public final class KarafInstance {
                 .forEach(entry -> lines.add(entry.getKey() + " = " + entry.getValue()));
         Path temporary = path.resolveSibling("." + file + ".new");
         Files.write(temporary, lines);
-        Files.move(temporary, path, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /**
+     * Replaces all users with the admin {@code karaf}, in a file that only its owner can read.
+     *
+     * @param password the admin's password
+     * @throws IOException if the file cannot be written
+     */
+    public void setPassword(String password) throws IOException {
+        Path draft = Files.createTempFile(base.resolve("etc"), ".users", null);
+        Files.write(
+                draft,
+                List.of(
+                        USER + " = " + password + ",_g_:admingroup",
+                        "_g_\\:admingroup = group,admin,manager,viewer,systembundles,ssh"));
+        Files.move(draft, base.resolve("etc/users.properties"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /**
+     * Reads the password of the user {@code karaf}.
+     *
+     * @return the password
+     * @throws IOException if the file cannot be read, or the first start has not yet generated the password
+     */
+    public String password() throws IOException {
+        Path file = base.resolve("etc/users.properties");
+        Properties users = new Properties();
+        try (InputStream in = Files.newInputStream(file)) {
+            users.load(in);
+        }
+        String entry = users.getProperty(USER);
+        if (entry == null) {
+            throw new IOException(file + " has no user " + USER);
+        }
+        return entry.split(",", 2)[0];
     }
 
     /**

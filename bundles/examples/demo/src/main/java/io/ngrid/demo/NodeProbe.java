@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a node's MBeans over JMX. The connection is reused until it fails. */
 public final class NodeProbe implements AutoCloseable {
-    static final String USER = "karaf";
-    static final String PASSWORD = "karaf";
-
     /** The JDK's periodic check of a connection prints warnings when a node is down, which the demo causes on purpose. */
     private static final String CHECK_PERIOD = "jmx.remote.x.client.connection.check.period";
 
@@ -78,9 +75,9 @@ public final class NodeProbe implements AutoCloseable {
     private MBeanServerConnection connect() throws IOException {
         JMXConnector open = connector;
         if (open == null) {
+            String[] login = {KarafInstance.USER, instance.password()};
             open = JMXConnectorFactory.connect(
-                    new JMXServiceURL(instance.jmxUrl()),
-                    Map.of(JMXConnector.CREDENTIALS, new String[] {USER, PASSWORD}, CHECK_PERIOD, 0L));
+                    new JMXServiceURL(instance.jmxUrl()), Map.of(JMXConnector.CREDENTIALS, login, CHECK_PERIOD, 0L));
             connector = open;
         }
         return open.getMBeanServerConnection();

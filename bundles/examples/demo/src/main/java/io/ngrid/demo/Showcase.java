@@ -21,7 +21,8 @@ final class Showcase {
             screen.important("console of " + instance.nodeId() + " (pid " + instance.pid() + "): " + address(instance)
                     + "/ngrid/");
         }
-        screen.important("log in as " + NodeProbe.USER + " with the password " + NodeProbe.PASSWORD);
+        screen.important("log in as " + KarafInstance.USER + " with the password "
+                + cluster.instances().get(0).password());
         screen.line("metrics: " + address(cluster.instances().get(0)) + "/ngrid-metrics/metrics");
         screen.line("press Ctrl-C to stop the cluster");
         while (cluster.instances().stream().anyMatch(KarafInstance::isAlive)) {

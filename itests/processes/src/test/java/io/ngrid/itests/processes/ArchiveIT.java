@@ -232,6 +232,15 @@ class ArchiveIT {
     }
 
     @Test
+    void noLoginIsShipped() throws IOException {
+        for (String file : List.of("etc/users.properties", "etc/keys.properties")) {
+            Properties users = new Properties();
+            users.load(new ByteArrayInputStream(Files.readAllBytes(home.resolve(file))));
+            assertThat(users).as(file).containsOnlyKeys("_g_:admingroup");
+        }
+    }
+
+    @Test
     void theImageGetsWhatTheDockerfileCopies() throws IOException {
         assertThat(Image.files(home)).map(file -> file.split("/", 2)[0]).hasSameElementsAs(Image.sources(home));
     }

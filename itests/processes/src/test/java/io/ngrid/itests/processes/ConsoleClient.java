@@ -17,14 +17,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Calls the console's API as a user whose password equals their name. Parameters are names and values in turn.
+ * Calls the console's API as a user. Parameters are names and values in turn.
  *
  * @param url the console's address, ending in a slash
  */
-record ConsoleClient(String url, String user) {
+record ConsoleClient(String url, String user, String password) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** For a user whose password equals their name. */
+    ConsoleClient(String url, String user) {
+        this(url, user, user);
+    }
 
     /** Returns the result of a read, which must succeed. */
     JsonNode get(String route, String... parameters) {
@@ -46,7 +51,8 @@ record ConsoleClient(String url, String user) {
 
     /** An authenticated request for a route. */
     HttpRequest.Builder request(String route) {
-        String credentials = Base64.getEncoder().encodeToString((user + ":" + user).getBytes(StandardCharsets.UTF_8));
+        String credentials =
+                Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
         return anonymous("api/" + route).header("Authorization", "Basic " + credentials);
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
@@ -294,6 +295,8 @@ class ContainerIT {
                                 "a:1,\n  b:2\n",
                                 "NGRID_HEARTBEAT",
                                 "",
+                                "NGRID_AMQP_STRICT_ACCESS",
+                                "true",
                                 "NGRID_BACKUP_CRON",
                                 "30 2 * * *",
                                 "NGRID_BACKUP_DIRECTORY",
@@ -375,20 +378,50 @@ class ContainerIT {
     }
 
     @Test
-    void onlyANewBaseDirectoryGetsStrictAccess() throws Exception {
-        String strict = "\nstrict.access = true\n";
-        for (int start = 0; start < 2; start++) {
-            check(Map.of()).exits(0);
-            assertThat(volume("node").resolve("etc/io.ngrid.amqp.cfg"))
-                    .content()
-                    .contains(strict);
-        }
-
-        Files.delete(volume("node").resolve("strict-access")); // as release 1.5.0 leaves the directory
+    void aPrivateFileOfUsersIsReplacedUnlessItWasEdited() throws Exception {
+        Path users = installation.home().resolve("etc/users.properties");
         check(Map.of()).exits(0);
-        assertThat(volume("node").resolve("etc/io.ngrid.amqp.cfg")).content().doesNotContain(strict);
-        check(Map.of("NGRID_AMQP_STRICT_ACCESS", "true")).exits(0);
-        assertThat(volume("node").resolve("etc/io.ngrid.amqp.cfg")).content().contains(strict);
+        String afterATrial = Files.readString(volume("node").resolve("etc/users.properties"));
+        installation.unprotect();
+        Files.setPosixFilePermissions(Files.writeString(users, afterATrial), Set.of());
+
+        assertThat(check(Map.of()).exits(0)).isEmpty();
+        assertThat(volume("node").resolve("etc/users.properties"))
+                .content()
+                .containsPattern("\nkaraf = generated-[0-9a-f]{32},")
+                .isNotEqualTo(afterATrial);
+
+        installation.unprotect();
+        Files.setPosixFilePermissions(Files.writeString(users, afterATrial + "alice = secret,viewer\n"), Set.of());
+        assertThat(check(Map.of()).exits(EX_CONFIG)).contains("cannot read " + users, "mode 640");
+        installation.shareWithGroup(users);
+        check(Map.of()).exits(0);
+        assertThat(volume("node").resolve("etc/users.properties")).content().contains("alice");
+    }
+
+    @Test
+    void aVolumeOfAnotherUserIsExplained() throws Exception {
+        check(Map.of()).exits(0);
+        installation.writable(volume("node").resolve("ngrid"));
+        for (String name : List.of("ngrid-run.lock", "etc", "data", "ngrid")) {
+            Path file = volume("node").resolve(name);
+            Set<PosixFilePermission> own = Files.getPosixFilePermissions(file);
+            Files.setPosixFilePermissions(file, Set.of());
+            assertThat(check(Map.of()).exits(EX_CONFIG)).contains("cannot use " + file + ",", "chown -R");
+            Files.setPosixFilePermissions(file, own);
+        }
+        check(Map.of()).exits(0);
+    }
+
+    /** No node is started, because tests listen only on loopback. */
+    @Test
+    void jmxOnAllAddressesAdvertisesOneOfThem() throws Exception {
+        Path properties = volume("node").resolve("etc/system.properties");
+        check(Map.of("NGRID_JMX_HOST", "0.0.0.0", "NGRID_HOST", "node-1", "NGRID_INSECURE", "true"))
+                .exits(0);
+        assertThat(properties).content().contains("\njava.rmi.server.hostname = node-1\n");
+        check(Map.of("NGRID_JMX_HOST", "0.0.0.0")).exits(0);
+        assertThat(properties).content().containsPattern("\njava.rmi.server.hostname = [1-9][0-9.]+\n");
     }
 
     @Test
@@ -396,8 +429,9 @@ class ContainerIT {
         Path home = installation.home();
         int[] ports = Ports.free(4);
         installation.unprotect();
-        new KarafInstance(home, home, "node-1", ports[0], ports[1], ports[2])
-                .edit("org.apache.karaf.shell.cfg", Map.of("hostKey", "${karaf.data}/host.key"));
+        KarafInstance instance = new KarafInstance(home, home, "node-1", ports[0], ports[1], ports[2]);
+        instance.edit("org.apache.karaf.shell.cfg", Map.of("hostKey", "${karaf.data}/host.key"));
+        instance.setPassword("karaf"); // a read-only etc cannot receive a generated one
         Cleanup.delete(home.resolve("data"));
         installation.protect();
         installation.writable(home);

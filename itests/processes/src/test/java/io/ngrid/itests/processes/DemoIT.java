@@ -64,7 +64,10 @@ class DemoIT {
             assertThat(demo.isAlive())
                     .as("%s%n%s", output, Files.readString(directory.resolve("errors")))
                     .isTrue();
-            assertThat(output).containsPattern(PASS).contains("log in as karaf with the password karaf");
+            assertThat(output).containsPattern(PASS);
+            Matcher login = Pattern.compile("log in as karaf with the password (\\S{32,})")
+                    .matcher(output);
+            assertThat(login.find()).as(output).isTrue();
             List<Integer> ports = CONSOLE.matcher(output)
                     .results()
                     .map(match -> Integer.valueOf(match.group(1)))
@@ -80,7 +83,8 @@ class DemoIT {
                         .ignoreExceptions()
                         .until(() -> Loopback.get(port, "/ngrid/api/overview").statusCode() == 401);
             }
-            ConsoleClient console = new ConsoleClient("http://127.0.0.1:" + ports.get(0) + "/ngrid/", "karaf");
+            ConsoleClient console =
+                    new ConsoleClient("http://127.0.0.1:" + ports.get(0) + "/ngrid/", "karaf", login.group(1));
             await().atMost(PlainCluster.LONG)
                     .untilAsserted(() -> assertThat(console.get("locks").findValuesAsText("name"))
                             .contains("sales-report"));

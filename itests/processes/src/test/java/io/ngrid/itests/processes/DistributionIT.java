@@ -22,6 +22,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
@@ -58,7 +60,8 @@ class DistributionIT {
      */
     @Test
     void cleanKeepsTheDataOnceTheAdviceWasFollowed() throws IOException {
-        karaf = karafs.unpacked();
+        karaf = karafs.unpackedWithoutPassword();
+        Files.writeString(users(), "alice = secret,viewer\n", StandardOpenOption.APPEND);
         karaf.edit("io.ngrid.node.cfg", Map.of("data.directory", "${karaf.data}/ngrid"));
         // A new node refuses that directory, so a plain one leaves its data there.
         try (NGridNode earlier = NGridNodes.start(Timeouts.config()
@@ -69,6 +72,7 @@ class DistributionIT {
         }
         List<String> image = Image.files(karaf.base());
         script("start");
+        String password = generatedPassword(); // bin/client may follow immediately
         awaitShell("ngrid:queue-offer default kept", "offered");
         assertThat(karaf.base().resolve("etc/host.key")).exists();
         assertThat(Image.files(karaf.base()))
@@ -95,6 +99,7 @@ class DistributionIT {
         script("start", "clean");
         awaitShell("ngrid:queue-browse default", "kept");
         assertThat(cleaned).doesNotExist();
+        assertThat(karaf.password()).isEqualTo(password);
         assertThat(advice()).isEqualTo(advice);
     }
 
@@ -108,6 +113,23 @@ class DistributionIT {
         assertThat(karaf.base().resolve("etc/config.properties")).content().contains(secret);
         assertThat(service.resolve("etc/config.properties")).content().doesNotContain(secret);
         assertThat(service.resolve("etc/host.key")).doesNotExist();
+
+        Path image = Image.users(karaf.base(), karafs.directory());
+        assertThat(Files.getPosixFilePermissions(image)).contains(PosixFilePermission.OTHERS_READ);
+        for (Path users : List.of(service.resolve("etc/users.properties"), image)) {
+            assertThat(users).content().contains("\nalice = secret,").doesNotContain(karaf.password());
+        }
+    }
+
+    private Path users() {
+        return karaf.base().resolve("etc/users.properties");
+    }
+
+    private String generatedPassword() throws IOException {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(users())))
+                .isEqualTo("rw-------");
+        assertThat(karaf.password()).matches("generated-[0-9a-f]{32}");
+        return karaf.password();
     }
 
     @Test
@@ -189,13 +211,14 @@ class DistributionIT {
     @ParameterizedTest
     @ValueSource(strings = {"EXTRA_JAVA_OPTS", "JAVA_TOOL_OPTIONS"})
     void scriptsWorkWithAnAgentInSetenv(String variable) throws IOException {
-        karaf = karafs.unpacked();
+        karaf = karafs.unpackedWithoutPassword();
         Files.writeString(karaf.base().resolve("bin/setenv"), """
                 export EXTRA_JAVA_OPTS='-Xms128m -Xmx192m -XX:+UseParallelGC -XX:TieredStopAtLevel=1'
                 export %1$s="$%1$s -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:%2$d"
                 """.formatted(variable, Ports.free(1)[0]));
         karaf.start();
         awaitShell("ngrid:check --ready", "catchup complete");
+        assertThat(log()).doesNotContain(generatedPassword());
 
         for (String line : List.of(
                 "ngrid-check --ready|catchup complete",

@@ -1,5 +1,7 @@
 package io.ngrid.itests.processes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +31,26 @@ final class Image {
     /** What the Dockerfile copies. */
     static List<String> sources(Path home) throws IOException {
         return Files.readAllLines(home.resolve("deployment/Dockerfile")).stream()
-                .filter(line -> line.startsWith("COPY "))
+                .filter(line -> line.startsWith("COPY ") && !line.startsWith("COPY --from="))
                 .flatMap(line -> Stream.of(
                         line.substring("COPY ".length(), line.lastIndexOf(' ')).split(" ")))
                 .toList();
+    }
+
+    /** Runs the Dockerfile's stage for {@code etc} on a copy of the users in a directory, and returns the image's file. */
+    static Path users(Path home, Path directory) throws IOException {
+        Path users = Files.copy(home.resolve("etc/users.properties"), directory.resolve("users.properties"));
+        String[] stages =
+                Files.readString(home.resolve("deployment/Dockerfile")).split("\nFROM ", -1);
+        assertThat(stages[stages.length - 1])
+                .contains("COPY --from=configuration ")
+                .doesNotContain("COPY etc");
+        String stage = stages[stages.length - 2];
+        String command = stage.substring(stage.indexOf("\nRUN ") + "\nRUN ".length());
+        assertThat(KarafNodes.run(new ProcessBuilder("sh", "-c", command.replace("/opt/ngrid/etc", "."))
+                        .directory(directory.toFile())))
+                .isEmpty();
+        return users;
     }
 
     /** The last rule that matches the file or one of its parents decides. */

@@ -87,7 +87,7 @@ class JmsIT {
 
     @Test
     void anOrderPassesTheCommandTheComponentCamelAndAWorker() throws IOException {
-        KARAF.run(JmsPage.MANUAL.command("jms:send"));
+        KARAF.run(JmsPage.MANUAL.command("jms:send").replace("PASSWORD", "karaf"));
 
         KARAF.awaitText("console.log", "posted: letter with invoice for book");
     }

@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,8 +77,13 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         return cluster;
     }
 
-    /** Registers an instance that the test has created. */
+    /** Registers an instance that the test has created, and gives its user {@code karaf} the password {@code karaf}. */
     KarafInstance add(KarafInstance instance) throws IOException {
+        instance.setPassword("karaf");
+        return register(instance);
+    }
+
+    private KarafInstance register(KarafInstance instance) throws IOException {
         // Generating an RSA key takes a second, and every SSH command would parse the completion script.
         instance.edit("org.apache.karaf.shell.cfg", Map.of("algorithm", "EC", "keySize", "256"));
         Files.deleteIfExists(instance.base().resolve("etc/scripts/shell.completion.script"));
@@ -98,10 +102,6 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         Path home = host.home();
         int[] ports = Ports.free(3);
         KarafInstance instance = add(new KarafInstance(home, directory.resolve(id), id, ports[0], ports[1], ports[2]));
-        Files.writeString(
-                instance.base().resolve("etc/users.properties"),
-                "karaf = karaf,_g_:admingroup\n_g_\\:admingroup = group,admin,manager,viewer,systembundles,ssh\n",
-                StandardOpenOption.APPEND);
         instance.edit(
                 "org.ops4j.pax.url.mvn.cfg",
                 Map.of(
@@ -157,12 +157,19 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
                 .until(() -> !Files.getLastModifiedTime(marker).equals(unwritten));
     }
 
-    /** Unpacks the distribution's archive, as a user would. */
+    /** Unpacks the distribution's archive, and sets the password as {@link #add} does. */
     KarafInstance unpacked() throws IOException {
+        KarafInstance instance = unpackedWithoutPassword();
+        instance.setPassword("karaf");
+        return instance;
+    }
+
+    /** Unpacks the distribution's archive, as a user would. */
+    KarafInstance unpackedWithoutPassword() throws IOException {
         Path home = Files.createDirectory(directory.resolve("karaf"));
         unpackDistribution(home);
         int[] ports = Ports.free(4);
-        KarafInstance instance = add(new KarafInstance(home, home, "node-1", ports[0], ports[1], ports[2]));
+        KarafInstance instance = register(new KarafInstance(home, home, "node-1", ports[0], ports[1], ports[2]));
         instance.edit("io.ngrid.node.cfg", Map.of("port", "" + ports[3]));
         return instance;
     }
@@ -218,7 +225,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     /** Returns the output of a shell command. Waits for a container that is still starting. */
     static String shell(KarafInstance instance, String command) {
         try {
-            String output = KarafShell.run(instance.sshPort(), command);
+            String output = KarafShell.run(instance.sshPort(), "karaf", instance::password, command);
             instance.mark(command + ": " + output);
             return output;
         } catch (IOException e) {

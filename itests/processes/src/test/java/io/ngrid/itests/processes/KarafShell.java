@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.auth.password.UserAuthPasswordFactory;
 import org.apache.sshd.client.channel.ChannelExec;
@@ -46,6 +47,11 @@ final class KarafShell {
 
     /** Runs a command as a user whose password equals their name. */
     static String run(int port, String user, String command) throws IOException {
+        return run(port, user, () -> user, command);
+    }
+
+    /** The password is read for each attempt, because a container that is starting may not have generated it yet. */
+    static String run(int port, String user, Callable<String> password, String command) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ClientSession session = await("a login on port " + port)
                 .pollInSameThread()
@@ -54,7 +60,7 @@ final class KarafShell {
                 .pollInterval(Duration.ofMillis(250))
                 .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> logIn(port, user), Objects::nonNull)) {
+                .until(() -> logIn(port, user, password.call()), Objects::nonNull)) {
             ChannelExec exec = session.createExecChannel(command);
             exec.setOut(out);
             exec.setErr(out);
@@ -66,11 +72,11 @@ final class KarafShell {
         return out.toString(StandardCharsets.UTF_8).replaceAll("\\u001b\\[[0-9;]*m", "");
     }
 
-    private static ClientSession logIn(int port, String user) throws IOException {
+    private static ClientSession logIn(int port, String user, String password) throws IOException {
         ClientSession session =
                 CLIENT.connect(user, "127.0.0.1", port).verify(TIMEOUT).getSession();
         try {
-            session.addPasswordIdentity(user);
+            session.addPasswordIdentity(password);
             session.auth().verify(TIMEOUT);
             return session;
         } catch (IOException e) {
