@@ -134,7 +134,7 @@ class DistributionIT {
 
     @Test
     void scriptsAndNodeReadTheSameConfiguration() throws IOException {
-        karaf = karafs.unpacked();
+        karaf = karafs.unpackedWithoutPassword();
         Files.writeString(
                 karaf.base().resolve("bin/setenv"),
                 "export DATA=env ID=node-7 IO_NGRID_NODE_NODE_ID='$[env:ID]' KARAF_OPTS=-Dfrom.option=option\n");
@@ -160,7 +160,8 @@ class DistributionIT {
         assertThat(KarafNodes.shell(karaf, "ngrid:backup " + backup + "; ngrid:tls-init certificates"))
                 .contains("node-7");
         awaitProbe("ready", 200);
-        new ConsoleClient("http://127.0.0.1:" + karaf.httpPort() + "/ngrid/", "karaf").get("overview");
+        new ConsoleClient("http://127.0.0.1:" + karaf.httpPort() + "/ngrid/", "karaf", karaf.password())
+                .get("overview");
         stop();
         assertThat(log().lines())
                 .as("the log of a healthy start, login and stop")
