@@ -24,7 +24,7 @@ final class GuestContainer {
         node = new ShopContainer(karaf);
         directory = karafs.directory();
         karaf.edit("io.ngrid.node.cfg", Map.of("port", "0", "operation.timeout", "2m"));
-        karaf.edit("io.ngrid.amqp.cfg", Map.of("port", "0"));
+        KarafNodes.configureAmqp(karaf, Map.of("port", "0"));
         for (String queue : List.of("archive", "mail")) {
             karaf.edit("io.ngrid.queue-" + queue + ".cfg", Map.of("name", queue, "codec", "string"));
         }

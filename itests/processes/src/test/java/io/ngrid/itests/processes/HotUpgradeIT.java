@@ -95,7 +95,7 @@ class HotUpgradeIT {
         List<String> addresses = new ArrayList<>();
         for (ShopContainer node : nodes) {
             int port = Ports.free(1)[0];
-            node.karaf().edit("io.ngrid.amqp.cfg", Map.of("port", "" + port, "lease", "5s"));
+            KarafNodes.configureAmqp(node.karaf(), Map.of("port", "" + port, "lease", "5s"));
             node.run("feature:install ngrid-jms ngrid-jakarta-jms");
             addresses.add("amqp://127.0.0.1:" + port);
         }

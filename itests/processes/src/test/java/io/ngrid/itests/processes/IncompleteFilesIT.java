@@ -30,7 +30,7 @@ class IncompleteFilesIT {
         node = new ShopContainer(karafs.stock("node-2"));
         String complete = "port = 0\noperation.timeout = 2m\nnode.id = node-2\ndata.directory = ${karaf.base}/volume\n";
         Files.writeString(node.file("etc/" + NODE), complete);
-        node.karaf().edit("io.ngrid.amqp.cfg", Map.of("port", "0", "role.manager.send", "orders"));
+        KarafNodes.configureAmqp(node.karaf(), Map.of("port", "0", "auto.create", "false"));
         node.karaf().edit("io.ngrid.jms.cfg", Map.of("roles", "manager"));
         node.karaf().start();
         KarafNodes.awaitBoot(node.karaf());
@@ -38,7 +38,9 @@ class IncompleteFilesIT {
         awaitOutput("ngrid:queue-list; service:list ConnectionFactory", "default", "ngrid-jakarta");
         node.run("ngrid:queue-create invoices; ngrid:queue-offer default before");
 
-        refusesToWidenAccess("io.ngrid.amqp.cfg", "port = 0\n", "role.manager.send = *");
+        awaitOutput("ngrid:findings --json", "default-password");
+        refusesToWidenAccess(
+                "io.ngrid.amqp.cfg", "port = 0\nrole.admin.send = *\nrole.manager.send = *\n", "auto.create = true");
         refusesToWidenAccess("io.ngrid.jms.cfg", "name = ngrid\n", "roles = admin");
         write(Map.of(
                 NODE,

@@ -53,7 +53,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
                 file("etc/io.ngrid.queue-letters.cfg"),
                 MANUAL.blocks("properties").get(0));
         instance.edit("io.ngrid.node.cfg", Map.of("port", "" + Ports.free(1)[0], "operation.timeout", "2m"));
-        instance.edit("io.ngrid.amqp.cfg", Map.of("port", "" + amqpPort, "role.shop.send", "letters"));
+        KarafNodes.configureAmqp(instance, Map.of("port", "" + amqpPort, "role.shop.send", "letters"));
         instance.edit("io.ngrid.jms.cfg", Map.of("jms.deserializationPolicy.allowList", "java.lang, io.ngrid.itests"));
         instance.start();
         probe = new TestBundle("probe").packageOf(JmsProbe.class).writeTo(karafs.directory());

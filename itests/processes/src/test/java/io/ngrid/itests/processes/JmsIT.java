@@ -128,7 +128,7 @@ class JmsIT {
             assertThat(KARAF.run("echo (jms20:send " + factory + " orders x)")).contains("JMSSecurityException");
         }
         KARAF.awaitOutput("ngrid:status", "factory-twin.cfg is not applied: etc/io.ngrid.jms.cfg already uses");
-        assertThat(KARAF.run("ngrid:findings"))
+        assertThat(KARAF.run("ngrid:findings --no-format"))
                 .contains("The file of a JMS connection factory is not applied")
                 .doesNotContain("does not accept connections");
         KARAF.awaitOutput("service:list jakarta.jms.ConnectionFactory", "name = post-jakarta");

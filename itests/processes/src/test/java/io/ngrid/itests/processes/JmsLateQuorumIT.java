@@ -32,7 +32,7 @@ class JmsLateQuorumIT {
             karaf.edit(
                     "io.ngrid.node.cfg",
                     Map.of("port", "" + nodes.config(1).port(), "peers", String.join(",", nodes.addresses(1, 2))));
-            karaf.edit("io.ngrid.amqp.cfg", Map.of("port", "off"));
+            KarafNodes.configureAmqp(karaf, Map.of("port", "off"));
             karaf.start();
             StringBuilder install = new StringBuilder("bundle:install -s");
             for (Class<?> sender : List.of(JavaxSender.class, JakartaSender.class)) {

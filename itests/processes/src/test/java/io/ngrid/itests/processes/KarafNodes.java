@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,16 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
                 .until(
                         () -> shell(instance, "kar:list; feature:list -i; service:list BootFinished"),
                         output -> output.contains("[org.apache.karaf.features.BootFinished]"));
+    }
+
+    /** Writes the AMQP server's file in a stock Karaf. The feature then does not install its own, so this one needs the permissions. */
+    static void configureAmqp(KarafInstance instance, Map<String, String> values) throws IOException {
+        Map<String, String> file = new HashMap<>();
+        for (String key : List.of("admin.send", "admin.consume", "admin.create", "manager.send", "manager.consume")) {
+            file.put("role." + key, "*");
+        }
+        file.putAll(values);
+        instance.edit("io.ngrid.amqp.cfg", file);
     }
 
     /**

@@ -79,7 +79,7 @@ class ReleaseSequenceIT {
     void theFirstInstallerInstallsThisRelease() throws Exception {
         Kar first = ReleasedKar.assemble(Release.LEVEL_11, built, karafs.directory());
         start(karafs.stock("node-1"), first);
-        node.karaf().edit("io.ngrid.amqp.cfg", Map.of("port", "0"));
+        KarafNodes.configureAmqp(node.karaf(), Map.of("port", "0"));
         node.run("feature:install ngrid-jms ngrid-jakarta-jms; ngrid:queue-offer kept earlier");
 
         assertThat(node.run("ngrid:release-install --force " + built.file()))
@@ -183,7 +183,7 @@ class ReleaseSequenceIT {
                 .resolve(patch.file().getFileName());
         Files.move(Files.copy(patch.file(), node.file("upload")), deployed);
         eventually().until(() -> node.run("feature:repo-list").contains("ngrid-" + patch.version()));
-        node.karaf().edit("io.ngrid.amqp.cfg", Map.of("port", "0"));
+        KarafNodes.configureAmqp(node.karaf(), Map.of("port", "0"));
         node.run("feature:install ngrid-amqp"); // takes the feature of the deployed release
         makeChoices();
         Cleanup.delete(node.file("data/kar/" + built.name() + "/io/ngrid/ngrid-node"));
