@@ -169,7 +169,8 @@ class ClusterReadyIT {
 
     @Test
     void aNewNodeThatJoinsAsALearnerCanServe() throws Exception {
-        try (NGridNode voter = NGridNodes.start(nodes.builder(2).peers(peers(0)).build())) {
+        try (NGridNode voter =
+                NGridNodes.start(nodes.builder(2).peers(peers(0)).insecure(true).build())) {
             Queue<String> orders = voter.queue("orders", Codecs.string());
             orders.add("before the learner");
             quorumExpected = true;

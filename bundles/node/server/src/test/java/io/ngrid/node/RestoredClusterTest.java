@@ -209,7 +209,7 @@ class RestoredClusterTest {
         payments(1).addAll(List.of("d", "e"));
         List<String> all = List.of("a", "b", "c", "d", "e");
         Path both = backUp(1, "both");
-        startAlone(1);
+        nodes.start(1, config -> config.peers(nodes.addresses()).insecure(true)); // admits a learner
         assertThat(view(1).verify().corrupt()).isZero();
         assertThat(payments(1).browse(2, 2)).containsExactly("c", "d");
         nodes.start(2, config -> config.peers(nodes.addresses(1)));

@@ -205,7 +205,10 @@ class PreservedStateTest {
     private NodeView start(String id, int number, int... peers) {
         return (NodeView) nodes.start(
                 number,
-                config -> config.nodeId(id).peers(nodes.addresses(peers)).dataDirectory(directory.resolve(id)));
+                config -> config.nodeId(id)
+                        .insecure(true)
+                        .peers(nodes.addresses(peers))
+                        .dataDirectory(directory.resolve(id)));
     }
 
     private static String lastError(NodeView node, long sequence) {
