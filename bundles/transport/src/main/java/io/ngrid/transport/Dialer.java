@@ -41,7 +41,6 @@ final class Dialer {
     private @Nullable NodeId node;
     private @Nullable Member reported;
     private AddressKind kind = AddressKind.UNCONFIRMED;
-    private boolean leadsBackIndirectly;
     private int turn = -1;
     private boolean isOneOfSeveral;
     private boolean verified;
@@ -171,11 +170,8 @@ final class Dialer {
             abandoned = !member.node().equals(node);
             return false;
         }
-        // A load balancer shows only on the connections that it leads back, so the next one must not hide it again.
-        leadsBackIndirectly |= seen == AddressKind.SHARED && !isOneOfSeveral;
-        AddressKind current = leadsBackIndirectly ? AddressKind.SHARED : seen;
-        boolean changed = !member.equals(reported) || current != kind;
-        kind = current;
+        boolean changed = !member.equals(reported) || seen != kind;
+        kind = seen;
         node = member.node();
         reported = member;
         verified = true;

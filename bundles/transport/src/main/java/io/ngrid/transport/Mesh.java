@@ -520,7 +520,7 @@ final class Mesh {
         AddressKind kind =
                 address == null ? AddressKind.EXACT : connection.route(dialer).classify(address, target);
         if (dialer.onHandshake(connection.member(), self, kind) && address != null) {
-            listener.resolved(address, connection.member(), dialer.kind());
+            listener.resolved(address, connection.member(), kind);
         }
     }
 

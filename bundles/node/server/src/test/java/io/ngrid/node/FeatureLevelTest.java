@@ -87,7 +87,8 @@ class FeatureLevelTest {
     private void start(int number, int knownLevel, Duration settle, int clusterSize) {
         nextKnownLevel = knownLevel;
         String[] peers = cluster.addresses(IntStream.rangeClosed(1, clusterSize).toArray());
-        cluster.start(number, config -> config.peers(peers).upgradeSettle(settle));
+        cluster.start(
+                number, config -> config.peers(peers).insecure(clusterSize == 1).upgradeSettle(settle));
     }
 
     private RunningNode startNode(NGridConfig config) {

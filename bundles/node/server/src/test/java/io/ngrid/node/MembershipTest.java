@@ -144,13 +144,16 @@ class MembershipTest {
     }
 
     @Test
-    void anEmptyNodeWithoutPeersJoinsTheClusterThatHasAVoterWithItsId() {
+    void anEmptyNodeWithoutPeersYieldsToTheClusterThatHasAVoterWithItsId() {
         try (TestCluster nodes = threeNodes().start()) {
             assertThat(queue(nodes.node(3)).offer("shared")).isTrue();
             nodes.node(2).close();
-            try (NGridNode node = NGridNodes.start(alone(nodes.config(2))
-                    .dataDirectory(directory.resolve("empty"))
-                    .build())) {
+            NGridConfig.Builder empty = alone(nodes.config(2)).dataDirectory(directory.resolve("empty"));
+            try (NGridNode node = NGridNodes.start(empty.build())) { // without TLS, that cluster could be a stranger's
+                await().atMost(TIMEOUT).until(() -> status(node).reason().contains("to peers on node-2"));
+                assertThat(node.canServe()).isFalse();
+            }
+            try (NGridNode node = NGridNodes.start(empty.insecure(true).build())) {
                 await().atMost(TIMEOUT).until(() -> status(node).role() == MemberRole.LEARNER);
                 await().atMost(TIMEOUT).until(() -> status(node).reason().contains("ngrid:node-promote node-2"));
                 assertThat(queue(node).poll()).isEqualTo("shared");

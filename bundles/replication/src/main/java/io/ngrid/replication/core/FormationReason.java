@@ -43,9 +43,11 @@ record FormationReason(Member self, int replicationQuorum, boolean restored, Pee
         }
         PeerAddress ambiguous = list.ambiguous();
         if (ambiguous != null) {
-            return "no cluster forms through " + ambiguous
-                    + " in peers, because it may lead to different nodes, like a service name or a load balancer,"
-                    + " and each could form its own. List every node by its own host and port, or as id@host:port. For a single node, leave peers empty";
+            String cause = list.isShared(ambiguous)
+                    ? "it has several IP addresses, is forwarded, or has led to different nodes"
+                    : "this node cannot tell it from a service name or a load balancer";
+            return "no cluster forms through " + ambiguous + " in peers, because " + cause
+                    + ". List every node, including this one, by an address of its own, as id@host:port. For a single node, leave peers empty";
         }
         String mismatch = findMismatch();
         if (mismatch != null) {

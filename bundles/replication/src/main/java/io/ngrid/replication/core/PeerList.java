@@ -6,9 +6,11 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.AddressKind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ final class PeerList {
     private final Map<PeerAddress, Member> members = new LinkedHashMap<>();
     private final Map<PeerAddress, AddressKind> kinds = new HashMap<>();
 
+    /** Another node may still act on the list that this node has reported before such a change, so it must never report a second one. */
+    private final Set<PeerAddress> changed = new HashSet<>();
+
     PeerList(Member self, List<PeerAddress> addresses) {
         this.self = self;
         this.addresses = addresses.stream().distinct().toList();
@@ -28,8 +33,14 @@ final class PeerList {
     boolean resolved(PeerAddress address, Member member, AddressKind kind) {
         List<NodeId> before = nodes();
         if (addresses.contains(address)) {
-            members.put(address, member);
-            kinds.put(address, kind);
+            Member previous = members.put(address, member);
+            AddressKind previousKind = kinds.put(address, kind);
+            boolean isAnotherNode = previous != null
+                    && !previous.node().equals(member.node())
+                    && !previous.storage().equals(member.storage());
+            if (isAnotherNode && !(kind.isCertain() && kind == previousKind)) {
+                changed.add(address);
+            }
         }
         return !before.equals(nodes());
     }
@@ -57,7 +68,7 @@ final class PeerList {
      */
     @Nullable
     PeerAddress ambiguous() {
-        List<PeerAddress> shared = of(AddressKind.SHARED);
+        List<PeerAddress> shared = addresses.stream().filter(this::isShared).toList();
         List<PeerAddress> unconfirmed = of(AddressKind.UNCONFIRMED);
         if (!shared.isEmpty()) {
             return shared.get(0);
@@ -69,6 +80,11 @@ final class PeerList {
         boolean isAnchored = !of(AddressKind.EXACT).isEmpty()
                 || unconfirmed.stream().map(members::get).distinct().count() > 1;
         return isAnchored && !isAlone ? null : unconfirmed.get(0);
+    }
+
+    /** Whether there is evidence that an address stands for several nodes. */
+    boolean isShared(PeerAddress address) {
+        return kinds.get(address) == AddressKind.SHARED || changed.contains(address);
     }
 
     private List<PeerAddress> of(AddressKind kind) {

@@ -80,6 +80,24 @@ class AmbiguousPeersTest {
         assertNoneForms("balancer");
     }
 
+    /** Node 3 still has the first lists of nodes 1 and 2, so it may form a cluster with them at any time. */
+    @Test
+    void aNodeReportsNoSecondListAfterAnAddressHasLedToAnotherNode() {
+        start(4, "one", "two", "balancer");
+        for (int number = 1; number <= 4; number++) {
+            leads(number, "one", 1, EXACT);
+            leads(number, "two", 2, EXACT);
+            leads(number, "balancer", number == 4 ? 4 : 3, UNCONFIRMED);
+        }
+        sim.crash(sim.node(3));
+        leads(1, "balancer", 4, UNCONFIRMED);
+        leads(2, "balancer", 4, UNCONFIRMED);
+        sim.settle();
+
+        assertThat(sim.nodes).extracting(FormationSim.Node::cluster).containsOnlyNulls();
+        assertThat(sim.node(1).core.reason()).contains("no cluster forms through balancer:7400", "different nodes");
+    }
+
     @Test
     void aServiceNameForEachZoneFormsNoCluster() {
         start(4, "east", "west");
