@@ -149,7 +149,7 @@ final class HandshakeCheck {
         if (isPrivate && (local.cluster() == null || remote.cluster() == null)) {
             return new Rejection(
                     Refusal.Kind.CLUSTER_ID,
-                    "%s has no TLS and lists no other node, so it does not admit %s. To join them, add %s to peers on %s. To admit any node as a learner, set up TLS, or set insecure = true there"
+                    "%s has no TLS and lists no other node, so it does not admit %s. To share its data and votes, add %s to peers on %s. For a learner, set up TLS, or set insecure = true there. Without TLS, either change lets any local program join"
                             .formatted(
                                     name(ours),
                                     node,

@@ -289,7 +289,8 @@ public enum FindingType {
             Section.CONFIGURATION_WARNING,
             "A node's `etc/users.properties` has the user `karaf` with the password `karaf`. NGrid's AMQP server, console and HTTP"
                     + " API accept this login only from loopback addresses, but Karaf's SSH and JMX do not restrict it.",
-            "Change that password in etc/users.properties, or remove the user. Until then, anyone who can reach Karaf's SSH or JMX"
+            "Change that password in etc/users.properties and in the clients that use it, or remove the user. Let only Karaf's user read the file."
+                    + " Until then, anyone who can reach Karaf's SSH or JMX"
                     + " port can log in, whereas AMQP and HTTP clients on other machines are refused."),
     FILE_AMBIGUOUS(
             Section.CONFIGURATION_WARNING,
