@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import shaded.io.ngrid.transport.netty.util.concurrent.Future;
 
@@ -42,7 +43,7 @@ final class Dialer {
     private @Nullable Member reported;
     private AddressKind kind = AddressKind.UNCONFIRMED;
     private int turn = -1;
-    private boolean isOneOfSeveral;
+    private List<InetAddress> candidates;
     private boolean verified;
     private boolean self;
     private boolean abandoned;
@@ -54,6 +55,7 @@ final class Dialer {
         this.port = port;
         this.configured = configured;
         this.node = node;
+        this.candidates = Stream.ofNullable(Route.fixedAddress(host)).toList();
     }
 
     static Dialer configured(Dialers dialers, PeerAddress address) {
@@ -127,11 +129,10 @@ final class Dialer {
 
     /** Chooses the address for an attempt. Those of the preferred IP version take turns, because they may belong to different nodes. */
     InetSocketAddress choose(List<InetAddress> addresses) {
-        List<InetAddress> candidates = addresses.stream()
+        candidates = addresses.stream()
                 .filter(addresses.get(0).getClass()::isInstance)
                 .distinct()
                 .toList();
-        isOneOfSeveral = candidates.size() > 1;
         if (!plaintextNext) {
             turn++;
         }
@@ -140,7 +141,12 @@ final class Dialer {
 
     /** Whether the last attempt had a choice of addresses. */
     boolean isOneOfSeveral() {
-        return isOneOfSeveral;
+        return candidates.size() > 1;
+    }
+
+    /** Whether this address is known to lead anywhere but to a given socket address. False for a name until it has been looked up. */
+    boolean leadsBeyond(InetAddress address, int otherPort) {
+        return port != otherPort || !candidates.stream().allMatch(address::equals);
     }
 
     /** Records a TLS failure. The next attempt uses plaintext if that is allowed. */

@@ -6,7 +6,6 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.LocalIdentity;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -115,14 +114,12 @@ final class Dialers {
         forEach(Dialer::cancel);
     }
 
-    /** Whether a configured address is another node's. One that may be this node's counts only after another node has answered there. */
+    /** Whether a configured address may be another node's. */
     boolean listsAnotherNode() {
-        return configured.stream().anyMatch(dialer -> {
-            InetAddress fixed = Route.fixedAddress(dialer.host());
-            return dialer.node() == null
-                    ? dialer.port() != local.port() || (fixed != null && !fixed.equals(local.listening()))
-                    : !local.node().equals(dialer.node());
-        });
+        return configured.stream()
+                .anyMatch(dialer -> dialer.node() == null || dialer.isOneOfSeveral()
+                        ? dialer.leadsBeyond(local.listening(), local.port())
+                        : !local.node().equals(dialer.node()));
     }
 
     /** Whether every configured address has responded. */

@@ -447,6 +447,7 @@ class LiveConditionsTest {
                         .limit(peers)
                         .mapToObj(port -> "127.0.0.1:" + port)
                         .toArray(String[]::new))
+                .insecure(peers == 1) // a single node admits no learner otherwise
                 .heartbeat(Duration.ofMillis(50))
                 .dataDirectory(directory.resolve("node-" + number));
     }
