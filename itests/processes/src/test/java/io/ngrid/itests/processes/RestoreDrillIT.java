@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -134,7 +137,17 @@ class RestoreDrillIT {
         assertThat(output).contains("export: OK");
         return output.lines()
                 .filter(line -> line.startsWith("{\"queue\"") || line.startsWith("{\"map\""))
+                .map(RestoreDrillIT::withUnorderedDeclarations)
                 .toList();
+    }
+
+    /** The record of declarations lists the nodes in the order in which they have last started. */
+    private static String withUnorderedDeclarations(String line) {
+        return Pattern.compile("(?<=\"declarations\":\")[^\"]*").matcher(line).replaceAll(match -> {
+            byte[] bytes = Base64.getDecoder().decode(match.group());
+            Arrays.sort(bytes);
+            return HexFormat.of().formatHex(bytes);
+        });
     }
 
     /** The complete backups, oldest first. */
