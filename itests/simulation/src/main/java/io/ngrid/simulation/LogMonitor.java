@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -477,6 +478,20 @@ final class LogMonitor {
 
     long committedIndex() {
         return committed.end();
+    }
+
+    List<LogEntry> committedEntries() {
+        return LongStream.rangeClosed(1, committed.end())
+                .mapToObj(index -> Objects.requireNonNull(entries.get(new LogPosition(committed.epoch(index), index))))
+                .toList();
+    }
+
+    /** Declares an entry that was committed before the run, in a recorded cluster. */
+    void committedEarlier(LogEntry entry) {
+        committed.append(entry);
+        committedIn.add(entry.epoch());
+        entries.put(entry.position(), entry);
+        listener.committed(entry);
     }
 
     /** Number of epochs that had a leader. */

@@ -246,7 +246,15 @@ public final class Simulation {
                 violation == null ? List.of() : cluster.trace().last());
     }
 
-    private void run() {
+    /** Returns a cluster of the given feature level whose workloads and faults have begun, so that its files can be recorded. */
+    static SimulatedCluster begin(Plan plan, Options options, int level) {
+        Simulation simulation = new Simulation(plan, options, null);
+        simulation.cluster.nodes().forEach(node -> node.version(level));
+        simulation.begin();
+        return simulation.cluster;
+    }
+
+    private void begin() {
         cluster.trace().note(plan.toString());
         VirtualTime time = cluster.time();
         Misconfiguration misconfiguration = time.random().nextInt(8) == 0 ? new Misconfiguration(cluster, plan) : null;
@@ -299,6 +307,11 @@ public final class Simulation {
         if (rollbacks != null) {
             rollbacks.start();
         }
+    }
+
+    private void run() {
+        begin();
+        VirtualTime time = cluster.time();
         time.runFor(plan.faultNanos());
         if (rollbacks != null) {
             rollbacks.stop();
