@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.ngrid.api.Durability;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
@@ -108,11 +108,11 @@ class SharedBodiesTest {
 
     @Test
     void sharesNothingBeforeTheFeatureLevelAllowsIt() {
-        GroupModel old = model(new MemoryDisk(1), OPTIONS.withKnownLevel(FeatureLevel.SHARED_BODIES - 1));
+        GroupModel old = model(new MemoryDisk(1), OPTIONS.withKnownLevel(ReplayLevels.SHARED_BODIES - 1));
         load(old, 10);
         assertThat(links(old.disk)).isEmpty();
 
-        old.storage.raise(FeatureLevel.SHARED_BODIES);
+        old.storage.raise(ReplayLevels.SHARED_BODIES);
         load(old, 4);
         assertThat(links(old.disk)).isNotEmpty();
         old.check();

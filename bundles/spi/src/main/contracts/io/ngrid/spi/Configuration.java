@@ -51,7 +51,7 @@ public record Configuration(
      * @param replicationQuorum W as configured, 0 for a majority
      */
     public Configuration(ClusterId cluster, List<Member> voters, int replicationQuorum) {
-        this(cluster, voters, replicationQuorum, FeatureLevel.FIRST);
+        this(cluster, voters, replicationQuorum, ReplayLevels.FIRST);
     }
 
     /**
@@ -268,7 +268,7 @@ public record Configuration(
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             int version = former != null || !removed.isEmpty()
                     ? WITH_CHANGES
-                    : level == FeatureLevel.FIRST ? WITHOUT_LEVEL : WITH_LEVEL;
+                    : level == ReplayLevels.FIRST ? WITHOUT_LEVEL : WITH_LEVEL;
             out.writeByte(version);
             writeUuid(out, cluster.value());
             write(out, current);
@@ -304,7 +304,7 @@ public record Configuration(
             }
             ClusterId cluster = new ClusterId(readUuid(in));
             VoterSet current = readVoters(in);
-            int level = version >= WITH_LEVEL ? in.readUnsignedShort() : FeatureLevel.FIRST;
+            int level = version >= WITH_LEVEL ? in.readUnsignedShort() : ReplayLevels.FIRST;
             boolean isJoint = version >= WITH_CHANGES && in.readBoolean();
             VoterSet former = isJoint ? readVoters(in) : null;
             List<Member> removed = version >= WITH_CHANGES ? readMembers(in) : List.of();

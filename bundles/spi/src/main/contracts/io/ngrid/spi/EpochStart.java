@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payload of a leader's first entry, since {@link FeatureLevel#DOWNTIME}.
+ * The payload of a leader's first entry, since {@link ReplayLevels#DOWNTIME}.
  *
  * @param timeline the epoch since which log time has run without a pause [T4]
  * @param bridgedNanos the downtime that this entry adds to log time [T3]
- * @param planned whether a healthy leader transferred its leadership [Q8], since {@link FeatureLevel#PLANNED_TRANSFERS}
+ * @param planned whether a healthy leader transferred its leadership [Q8], since {@link ReplayLevels#PLANNED_TRANSFERS}
  */
 public record EpochStart(long timeline, long bridgedNanos, boolean planned) {
     private static final int BYTES = 2 * Long.BYTES;

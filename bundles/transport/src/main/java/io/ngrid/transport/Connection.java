@@ -2,7 +2,6 @@ package io.ngrid.transport;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.Message;
@@ -325,7 +324,6 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             if (verdict == null && handshake.bulk()) {
                 mesh.agreedOnBulk(this);
             } else {
-                snapshotPeer.bulk().unsupported();
                 close("the peer does not accept snapshot connections");
             }
             return;
@@ -432,9 +430,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
         int limit = mesh.options().maxFrameBytes();
         boolean large = ClientResponse.isLarge(message);
-        return remoteHandshake().identity().knownLevel() >= FeatureLevel.SHARED_BATCHES
-                ? retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit), large))
-                : out.offer(Frames.encode(channel.alloc(), message, limit), large);
+        return retained.send(message, frame -> out.offer(Frames.encode(channel.alloc(), frame, limit), large));
     }
 
     void update(PeerUpdate update) {

@@ -5,6 +5,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.transport.wire.Handshake;
@@ -70,6 +71,9 @@ final class HandshakeCheck {
                             .formatted(name(ours), ours.cluster(), name(theirs), theirs.cluster()));
         }
         Rejection identity = checkNode(ours, theirs, expected, connected, isAlive, isPrivate);
+        if (identity == null && ours.identity().isHeldBackBy(theirs.identity())) {
+            identity = heldBack(ours, theirs);
+        }
         if (identity == null) {
             identity = checkStorage(ours.identity(), theirs);
         }
@@ -77,6 +81,16 @@ final class HandshakeCheck {
             identity = checkLevel(ours, theirs);
         }
         return identity != null ? identity : checkLevel(theirs, ours);
+    }
+
+    private static Rejection heldBack(Handshake ours, Handshake theirs) {
+        NodeId self = ours.node().id();
+        return new Rejection(
+                Refusal.Kind.VERSION,
+                name(ours) + " serves only from feature level " + FeatureLevel.OLDEST_SERVED + ", and " + name(theirs)
+                        + " runs an earlier release below that level. Either run " + FeatureLevel.OLDEST_SERVED_RELEASE
+                        + " on all nodes, including " + self + ", and ngrid:level-raise, before you upgrade " + self
+                        + " again; or take a backup, stop all nodes, and upgrade them together");
     }
 
     /** Each node must support the feature level of the other's log [U1]. */
@@ -184,10 +198,10 @@ final class HandshakeCheck {
      */
     private static @Nullable Rejection checkStorage(LocalIdentity local, Handshake theirs) {
         LocalIdentity remote = theirs.identity();
-        if (local.removed().contains(theirs.member()) && remote.knownLevel() >= FeatureLevel.MEMBERS) {
+        if (local.removed().contains(theirs.member())) {
             return new Rejection(Refusal.Kind.REMOVED, Refusal.removed(name(theirs)));
         }
-        if (Math.max(local.level(), remote.level()) >= FeatureLevel.MEMBERS) {
+        if (Math.max(local.level(), remote.level()) >= ReplayLevels.MEMBERS) {
             return null;
         }
         for (Member voter : local.voters()) {

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   none    -> opening  a chunk is ready to send
  *   opening -> open     the peer accepted
- *   opening -> none     failed: chunks use the primary connection for a while, or
- *                       permanently if the peer does not support snapshot connections
+ *   opening -> none     failed: chunks use the primary connection for a while
  *   open    -> none     broken or idle
  * </pre>
  */
@@ -24,7 +23,6 @@ final class SnapshotConnections {
 
     private volatile @Nullable Connection outbound;
     private volatile @Nullable Connection inbound;
-    private volatile boolean unsupported;
     private volatile boolean paused;
     private final AtomicInteger queued = new AtomicInteger();
     private final List<Message> waiting = new ArrayList<>();
@@ -63,7 +61,7 @@ final class SnapshotConnections {
 
     /** Whether chunks should wait for a dedicated connection. */
     boolean isWanted() {
-        return !unsupported && !paused;
+        return !paused;
     }
 
     /**
@@ -105,11 +103,6 @@ final class SnapshotConnections {
         return buffered;
     }
 
-    /** Records that the peer does not support snapshot connections. */
-    void unsupported() {
-        unsupported = true;
-    }
-
     void closed(Connection connection) {
         if (outbound == connection) {
             outbound = null;
@@ -122,7 +115,6 @@ final class SnapshotConnections {
     /** Closes both connections because the primary connection has closed. */
     void closeAll() {
         waiting.clear();
-        unsupported = false;
         paused = false;
         for (Connection connection : new @Nullable Connection[] {outbound, inbound}) {
             if (connection != null) {

@@ -17,6 +17,7 @@ import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.node.backup.RestoreCommand;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
@@ -220,7 +221,7 @@ class ClusterAdviceTest {
         Path backup = directory.resolve("backup");
         Path data = directory.resolve("restored");
         try (TestCluster nodes = cluster(1)) {
-            level = FeatureLevel.FIRST;
+            level = ReplayLevels.FIRST;
             NGridNode old = nodes.start(1, config -> config.dataDirectory(directory.resolve("old")));
             old.map("prices", new VersionedKeys(), Codecs.string()).put("tea", "kept");
             run(old, "ngrid:backup '" + backup + "'");

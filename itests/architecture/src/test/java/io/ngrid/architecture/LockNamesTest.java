@@ -11,6 +11,7 @@ import io.ngrid.management.findings.FindingTexts;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
@@ -27,7 +28,7 @@ class LockNamesTest {
 
     @Test
     void theyAreRefusedBelowTheirLevelEvenOnANodeThatHasJustStarted() {
-        try (NGridNode node = start(FeatureLevel.LOCK_NAMES - 1)) {
+        try (NGridNode node = start(ReplayLevels.LOCK_NAMES - 1)) {
             assertThatThrownBy(() -> node.lock("order:4711").acquire())
                     .isInstanceOf(NotExecutedException.class)
                     .hasMessageContainingAll("feature level 12", "'order:4711'", "A-Z a-z 0-9");

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.transport.wire.Handshake;
@@ -53,7 +54,7 @@ final class FakePeer implements AutoCloseable {
                 NodePair.CLUSTER,
                 "a-" + number,
                 new LocalIdentity(
-                        storage, null, List.of(), false, FeatureLevel.FIRST, FeatureLevel.LATEST, List.of(), ""));
+                        storage, null, List.of(), false, ReplayLevels.FIRST, FeatureLevel.LATEST, List.of(), ""));
     }
 
     /** A handshake in which everything except the address is random. */

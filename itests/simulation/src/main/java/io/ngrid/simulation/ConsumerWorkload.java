@@ -12,7 +12,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
-import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -82,7 +81,7 @@ final class ConsumerWorkload {
                 if (expiry != null && isReady(node)) {
                     expiry.act(node).forEach(this::track);
                 }
-                if (operators != null && isReady(node) && node.client().level() >= FeatureLevel.ELEMENTS) {
+                if (operators != null && isReady(node)) {
                     track(operators.act(node.client()));
                 }
                 scheduleNext(node);
@@ -91,13 +90,13 @@ final class ConsumerWorkload {
     }
 
     private static boolean isReady(SimulatedNode node) {
-        return node.isUp() && !node.isPaused() && node.client().level() >= FeatureLevel.DELIVERIES;
+        return node.isUp() && !node.isPaused() && node.hasServedLevel();
     }
 
     private void act(SimulatedNode node) {
         GridClient client = node.client();
         int kind = random.nextInt(20);
-        boolean useFullRestore = client.level() >= FeatureLevel.FULL_RESTORE && calls % 2 == 0;
+        boolean useFullRestore = calls % 2 == 0;
         if (!client.hasCreated(new CatalogAction.CreateQueue(settings))) {
             write(node, new CatalogAction.CreateQueue(settings));
         } else if (kind < 7) {
@@ -199,7 +198,7 @@ final class ConsumerWorkload {
 
     /** Unlike a worker, this sends traces with any attempt, as a node with an outdated replica could. */
     private static String stackTrace(SimulatedNode node, DeliveryRef id) {
-        return node.client().level() >= FeatureLevel.STACK_TRACES && id.receipt() % 4 != 0 ? "at " + id : "";
+        return id.receipt() % 4 != 0 ? "at " + id : "";
     }
 
     private void acknowledge(SimulatedNode node, Action action, long value) {

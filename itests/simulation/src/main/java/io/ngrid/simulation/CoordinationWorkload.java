@@ -5,7 +5,6 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.Schedules;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +77,7 @@ final class CoordinationWorkload {
 
     /** Creates the missing maps and queue, and returns whether the node can use them already. */
     private boolean prepare(SimulatedNode node) {
-        if (!node.isUp() || node.isPaused() || node.client().level() < FeatureLevel.COORDINATION) {
+        if (!node.isUp() || node.isPaused() || !node.hasServedLevel()) {
             return false;
         }
         List<Action> missing = CREATIONS.stream()
@@ -90,9 +89,6 @@ final class CoordinationWorkload {
 
     void checkWithoutFaults() {
         InvariantMonitor monitor = cluster.monitor();
-        if (monitor.states.latest().level() < FeatureLevel.COORDINATION) {
-            return;
-        }
         heldEntries.checkWithoutFaults(LIMIT_NANOS);
         monitor.require(
                 cluster.time().tryRunUntil(monitor.heldEntries::isEmpty, LIMIT_NANOS),

@@ -13,8 +13,8 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -79,7 +79,7 @@ final class DeliveryMonitor {
                     ? lease
                     : new Lease(lease.queue, lease.receipt, lease.end + bridged));
         }
-        if (entry.kind() == EntryKind.NO_OP && monitor.levels.committed() >= FeatureLevel.DELIVERIES) { // [Q8]
+        if (entry.kind() == EntryKind.NO_OP && monitor.levels.committed() >= ReplayLevels.DELIVERIES) { // [Q8]
             leaseGrace = leaseGrace.restarted(time, entry.time());
             ttlGrace = timersContinue ? ttlGrace : ttlGrace.restarted(time, entry.time());
         }

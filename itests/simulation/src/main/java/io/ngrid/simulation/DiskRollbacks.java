@@ -86,8 +86,7 @@ final class DiskRollbacks {
      */
     private boolean isStable() {
         List<SimulatedNode> nodes = cluster.nodes();
-        return cluster.supportsLearners()
-                && !faults.shortages.isActive()
+        return !faults.shortages.isActive()
                 && nodes.stream().filter(SimulatedNode::isLeader).count() == 1
                 && nodes.stream()
                         .allMatch(node -> (node.isLeader() || node.is(NodeState.FOLLOWER))

@@ -1,8 +1,6 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.rpc.ClientCodec;
-import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -10,8 +8,6 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
-import io.ngrid.spi.message.ClientResponse;
-import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.Message;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +24,7 @@ final class FeatureLevelMonitor {
     private final Map<NodeId, Integer> highestSupported = new HashMap<>();
     private final Set<NodeId> pinned = new HashSet<>();
     private int committed;
+    private boolean migrates;
 
     FeatureLevelMonitor(InvariantMonitor monitor) {
         this.monitor = monitor;
@@ -44,7 +41,7 @@ final class FeatureLevelMonitor {
         pinned.add(node);
     }
 
-    /** Whether the first release can still open a node's directory. */
+    /** Whether the previous release can still open a node's directory. */
     boolean canDowngrade(NodeId node) {
         return !pinned.contains(node);
     }
@@ -58,47 +55,24 @@ final class FeatureLevelMonitor {
         checkSupported(member.node(), configuration);
         for (Member voter : configuration.voters()) {
             monitor.require(
-                    configuration.level() <= highestSupported.getOrDefault(voter.node(), FeatureLevel.FIRST),
+                    configuration.level() <= highestSupported.getOrDefault(voter.node(), FeatureLevel.OLDEST_SERVED),
                     "[U1]",
                     () -> member + " has " + entry.position() + " of level " + configuration.level() + ", which "
                             + voter.node() + " has never supported");
         }
     }
 
-    /** Checks that the recipient supports a message. */
+    /** Checks that no call is sent before a log of an earlier level has been raised. */
     void sent(NodeId to, Message message) {
-        int level = supported.getOrDefault(to, FeatureLevel.FIRST);
-        if (message instanceof ClockReport) {
-            monitor.require(
-                    highestSupported.getOrDefault(to, FeatureLevel.FIRST) >= FeatureLevel.DOWNTIME,
-                    "[U1]",
-                    () -> to + " supports level " + level + ", but receives a clock report");
-        }
-        if (message instanceof ClientResponse response
-                && highestSupported.getOrDefault(to, FeatureLevel.FIRST) < FeatureLevel.REPLICA_BODIES) {
-            monitor.require(
-                    ClientCodec.decodeResponses(response.body()).stream()
-                            .noneMatch(Response.Abridged.class::isInstance),
-                    "[U1]",
-                    () -> to + " supports level " + level + ", but receives an abridged response");
-        }
-        if (level < FeatureLevel.JOINED_READS && committed < FeatureLevel.JOINED_READS) {
-            monitor.require(
-                    !isJoined(message), "[U1]", () -> to + " supports level " + level + ", but receives joined reads");
-        }
-    }
-
-    private static boolean isJoined(Message message) {
-        if (message instanceof ClientRequest request) {
-            return ClientCodec.decodeRequests(request.body()).size() > 1;
-        }
-        return message instanceof ClientResponse response
-                && ClientCodec.decodeResponses(response.body()).size() > 1;
+        monitor.require(
+                !(message instanceof ClientRequest) || committed >= FeatureLevel.OLDEST_SERVED || !migrates,
+                "[U2]",
+                () -> to + " receives a call at level " + committed);
     }
 
     /** Checks that a node supports the configuration that it uses. */
     void checkSupported(NodeId node, Configuration configuration) {
-        int level = supported.getOrDefault(node, FeatureLevel.FIRST);
+        int level = supported.getOrDefault(node, 0);
         monitor.require(
                 configuration.level() <= level,
                 "[U1]",
@@ -111,13 +85,14 @@ final class FeatureLevelMonitor {
             monitor.require(
                     level >= committed, "[U1]", () -> "the feature level decreases from " + committed + " to " + level);
             committed = level;
+            migrates |= level < FeatureLevel.OLDEST_SERVED;
         }
     }
 
     /** Resets the level after power cuts have lost the entries that follow a state. */
     void lost(GridState remaining) {
         Configuration configuration = remaining.configuration();
-        committed = configuration == null ? FeatureLevel.FIRST : configuration.level();
+        committed = configuration == null ? 0 : configuration.level();
     }
 
     /** The cluster's committed feature level. */

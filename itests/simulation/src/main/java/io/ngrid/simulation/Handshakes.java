@@ -1,7 +1,7 @@
 package io.ngrid.simulation;
 
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +19,9 @@ final class Handshakes {
                 && !localIdentity.cluster().equals(remoteIdentity.cluster())) {
             return refusal(Refusal.Kind.CLUSTER_ID, remote, remoteIdentity, "cluster ID mismatch");
         }
+        if (localIdentity.isHeldBackBy(remoteIdentity)) { // [U2]
+            return refusal(Refusal.Kind.VERSION, remote, remoteIdentity, "the peer's release does not raise the level");
+        }
         Member member = new Member(remote.node(), remoteIdentity.storage());
         if (localIdentity.removed().contains(member)) { // [M5]
             return refusal(
@@ -27,7 +30,7 @@ final class Handshakes {
                     remoteIdentity,
                     Refusal.removed(remote.node().value()));
         }
-        if (Math.max(localIdentity.level(), remoteIdentity.level()) < FeatureLevel.MEMBERS) {
+        if (Math.max(localIdentity.level(), remoteIdentity.level()) < ReplayLevels.MEMBERS) {
             for (Member voter : localIdentity.voters()) {
                 if (voter.node().equals(remote.node()) && !voter.equals(member)) { // [M4]
                     return refusal(

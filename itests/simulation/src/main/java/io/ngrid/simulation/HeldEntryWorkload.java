@@ -9,7 +9,6 @@ import io.ngrid.api.consumer.EntryLeases.Renewal;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.OwnerAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,9 +91,9 @@ final class HeldEntryWorkload {
             calls.write(node, new MapAction.ClearMap(MAP));
         } else if (kind < 30) {
             calls.write(node, new MapAction.Touch(MAP, List.of(anyVersion())));
-        } else if (kind < 32 && hasOwners(node)) {
+        } else if (kind < 32) {
             calls.write(node, new OwnerAction.Release(MAP, anyOwner().id()));
-        } else if (kind < 45 && hasOwners(node)) {
+        } else if (kind < 45) {
             calls.write(node, new OwnerAction.Renew(MAP, List.of(renewal(), renewal())));
         } else {
             calls.write(node, new MapAction.Touch(MAP, List.of(recent(), recent(), recent())));
@@ -105,19 +104,13 @@ final class HeldEntryWorkload {
         MapAction.Put put = new MapAction.Put(MAP, lease.key(), bytes("value-" + ++values), condition, lease.version());
         calls.write(
                 node,
-                hasOwners(node) && random.nextInt(4) > 0
-                        ? new OwnerAction.Hold(put, anyOwner())
-                        : new MapAction.Hold(put, lease.nanos()),
+                random.nextInt(4) > 0 ? new OwnerAction.Hold(put, anyOwner()) : new MapAction.Hold(put, lease.nanos()),
                 result -> {
                     if (result instanceof Result.Count version && version.value() != 0) {
                         leases.add(new Lease(lease.key(), version.value(), lease.nanos()));
                     }
                 },
                 () -> {});
-    }
-
-    private static boolean hasOwners(SimulatedNode node) {
-        return node.client().level() >= FeatureLevel.ENTRY_OWNERS;
     }
 
     private Owner anyOwner() {

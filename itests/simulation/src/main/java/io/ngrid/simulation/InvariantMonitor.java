@@ -51,6 +51,9 @@ final class InvariantMonitor {
     /** The highest position that each node has reached in any snapshot. */
     final Map<Member, Long> snapshotPositions = new HashMap<>();
 
+    /** Whether leaders see every replica as too far behind to supply the bodies of its receives [R9]. */
+    boolean hidesReplicas;
+
     private final Map<Member, ShadowLog> running = new HashMap<>();
     private final Set<Member> degraded = new HashSet<>();
     private @Nullable Violation violation;

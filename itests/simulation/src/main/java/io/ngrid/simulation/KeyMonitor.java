@@ -12,8 +12,8 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -169,7 +169,7 @@ final class KeyMonitor {
     /** A first element without attempts lets a retried dead letter of its key precede it. */
     private void yieldToEarlier(long sequence) {
         Key key = Objects.requireNonNull(keys.get(keyOf.get(sequence)));
-        if (monitor.levels.committed() >= FeatureLevel.BLOCKED_ELEMENTS && attempts.getOrDefault(key.first, 0) == 0) {
+        if (monitor.levels.committed() >= ReplayLevels.BLOCKED_ELEMENTS && attempts.getOrDefault(key.first, 0) == 0) {
             key.waiting.add(key.first);
             key.first = Objects.requireNonNull(key.waiting.pollFirst());
         }

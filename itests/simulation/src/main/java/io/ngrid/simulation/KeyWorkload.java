@@ -13,7 +13,6 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ final class KeyWorkload {
     }
 
     static boolean isReady(SimulatedNode node) {
-        return node.isUp() && !node.isPaused() && node.client().level() >= FeatureLevel.OFFER_OPTIONS;
+        return node.isUp() && !node.isPaused() && node.hasServedLevel();
     }
 
     private void act(SimulatedNode node) {

@@ -10,7 +10,6 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -82,9 +81,7 @@ final class LockWorkload {
                 writer.write(node, CREATE);
             }
         }
-        if (random.nextInt(40) == 0
-                && KeyWorkload.isReady(node)
-                && node.client().level() >= FeatureLevel.LOCK_BREAKING) {
+        if (random.nextInt(40) == 0 && KeyWorkload.isReady(node)) {
             long token = holders.isEmpty() || random.nextBoolean()
                     ? LockAction.Break.ANY_HOLDER
                     : holders.get(random.nextInt(holders.size())).token;
@@ -102,7 +99,7 @@ final class LockWorkload {
         long lease = (random.nextInt(8) == 0 ? 8_000 : 1_000 + random.nextInt(500)) * MILLI;
         long sentAt = clock(node);
         LockAction.Acquire acquire = new LockAction.Acquire(LOCK, new UUID(0, ++acquisitions), node.toString(), lease);
-        boolean waits = queues && node.client().level() >= FeatureLevel.LOCK_QUEUES && acquisitions % 7 != 0;
+        boolean waits = queues && acquisitions % 7 != 0;
         writer.write(node, waits ? new LockAction.Await(acquire, acquisitions % 5 != 0) : acquire)
                 .thenAccept(done -> {
                     if (done.result() instanceof Result.Locked locked && locked.token() != 0) {

@@ -17,7 +17,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Mark;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +141,7 @@ final class MessagingConsumers {
     }
 
     private boolean isGateway(SimulatedNode node) {
-        return hasGateways && node.client().level() >= FeatureLevel.CLIENT_FAILOVER && gateways.nextInt(4) > 0;
+        return hasGateways && gateways.nextInt(4) > 0;
     }
 
     private void settleAsGateway(SimulatedNode node, DeliveryRef id) {
@@ -160,7 +159,7 @@ final class MessagingConsumers {
                 SimulatedNode any =
                         cluster.nodes().get(gateways.nextInt(cluster.nodes().size()));
                 later(any, any.starts(), 30, () -> {
-                    if (any.client().level() >= FeatureLevel.CLIENT_FAILOVER) {
+                    if (any.hasServedLevel()) {
                         workload.write(any, action);
                     }
                 });

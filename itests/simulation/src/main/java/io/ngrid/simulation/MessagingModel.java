@@ -13,8 +13,8 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.simulation.ModelElement.Content;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Mark;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,10 +74,10 @@ final class MessagingModel {
 
     /** Applies the time of an entry. Returns whether that changed a queue. */
     boolean advance(LogEntry entry, int level, boolean timersContinue) {
-        boolean hasGracePeriods = level >= FeatureLevel.DELIVERIES;
-        clock.keepsNewest = level >= FeatureLevel.CLIENT_FAILOVER;
-        clock.keepsStrictRetries = level >= FeatureLevel.STRICT_RETRIES;
-        clock.excusesExpiries = level >= FeatureLevel.SURVIVED_EXPIRIES;
+        boolean hasGracePeriods = level >= ReplayLevels.DELIVERIES;
+        clock.keepsNewest = level >= ReplayLevels.CLIENT_FAILOVER;
+        clock.keepsStrictRetries = level >= ReplayLevels.STRICT_RETRIES;
+        clock.excusesExpiries = level >= ReplayLevels.SURVIVED_EXPIRIES;
         index = entry.index();
         epoch = entry.epoch();
         long bridged = clock.advance(entry, hasGracePeriods, timersContinue);

@@ -10,8 +10,8 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ final class MessagingMonitor {
     /** Checks the first result of an operation. */
     void executed(Action action, Result result) {
         monitor.require(
-                monitor.levels.committed() >= Math.max(FeatureLevel.TOPICS, action.level()),
+                monitor.levels.committed() >= Math.max(ReplayLevels.TOPICS, action.level()),
                 "[U1]",
                 () -> action + " is in the log at level " + monitor.levels.committed());
         modelChanged = true;
@@ -113,7 +113,7 @@ final class MessagingMonitor {
     }
 
     private static String ruleOf(Action action) {
-        if (action.level() >= FeatureLevel.CLIENT_FAILOVER) {
+        if (action.level() >= ReplayLevels.CLIENT_FAILOVER) {
             return action instanceof DeliveryAction ? "[Q45]" : "[Q46]";
         } else if (action instanceof DeliveryAction.Receive || action instanceof QueueAction.Poll) {
             return "[Q38]";

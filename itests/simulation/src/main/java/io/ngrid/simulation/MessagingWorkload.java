@@ -4,10 +4,8 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -17,7 +15,6 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,8 +118,6 @@ final class MessagingWorkload {
                         cluster.nodes().get(random.nextInt(cluster.nodes().size()));
                 if (isReady(node)) {
                     act(node);
-                } else if (isRunning(node) && node.client().level() != GridClient.UNKNOWN) {
-                    callTooEarly(node);
                 }
                 start();
             }
@@ -143,7 +138,7 @@ final class MessagingWorkload {
     }
 
     boolean isReady(SimulatedNode node) {
-        return isRunning(node) && node.client().level() >= FeatureLevel.TOPICS;
+        return isRunning(node) && node.hasServedLevel();
     }
 
     private void act(SimulatedNode node) {
@@ -157,10 +152,10 @@ final class MessagingWorkload {
                     .forEach(settings -> write(node, new CatalogAction.DefineQueue(settings, false)));
         }
         owners.act(node);
-        if (limitsDeadLetters && node.client().level() >= FeatureLevel.QUEUE_OPTIONS && random.nextInt(15) == 0) {
+        if (limitsDeadLetters && random.nextInt(15) == 0) {
             limitDeadLetters(node);
         }
-        if (limitsDeliveries && node.client().level() >= FeatureLevel.DELIVERY_LIMITS && random.nextInt(20) == 0) {
+        if (limitsDeliveries && random.nextInt(20) == 0) {
             limitDeliveries(node);
         }
         int kind = random.nextInt(100);
@@ -219,26 +214,6 @@ final class MessagingWorkload {
                 kind < 3
                         ? new CatalogAction.DefineQueue(refiltered, true)
                         : new CatalogAction.DeleteQueue(kind < 7 ? REGIONAL.name() : TOPIC, "", true));
-    }
-
-    /** The API's handles refuse a call by the level of its action, before it reaches the client that the simulator uses [U1]. */
-    private void callTooEarly(SimulatedNode node) {
-        Action action = switch (random.nextInt(5)) {
-            case 0 -> new CatalogAction.DefineQueue(TOPIC_SETTINGS, false);
-            case 1 -> new CatalogAction.DefineQueue(REGIONAL, false);
-            case 2 -> owners.newQueue();
-            case 3 -> new DeliveryAction.ReceiveChosen(RANKED, List.of(1L), MILLI);
-            default -> new QueueAction.OfferWith(RANKED, body(OfferOptions.NONE.withPriority(9)), null, 0);
-        };
-        try {
-            Failures.requireLevel(node.client(), node.client().level(), action.level(), "this operation");
-            cluster.monitor()
-                    .fail(
-                            "[U1]",
-                            action + " is admitted at level " + node.client().level());
-        } catch (NotExecutedException expected) {
-            monitor.cases.add(MessagingCase.REFUSED_BELOW_LEVEL);
-        }
     }
 
     // ---- producing

@@ -140,7 +140,7 @@ final class MonitoredReplication implements Replication {
 
     @Override
     public long sentIndexOf(Member follower) {
-        return core.sentIndexOf(follower);
+        return monitor.hidesReplicas ? 0 : core.sentIndexOf(follower);
     }
 
     @Override

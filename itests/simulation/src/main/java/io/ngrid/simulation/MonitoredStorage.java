@@ -1,6 +1,7 @@
 package io.ngrid.simulation;
 
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -137,7 +138,7 @@ final class MonitoredStorage implements Storage {
 
     @Override
     public void raise(int level) {
-        if (level > identity().level()) {
+        if (level > FeatureLevel.OLDEST_SERVED) {
             monitor.levels.pin(identity().node());
         }
         delegate.raise(level);

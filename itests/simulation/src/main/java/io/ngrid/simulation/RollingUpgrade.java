@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A rolling upgrade [U1]. Nodes start on a release that supports only the first feature level, and restart on the
+ * A rolling upgrade [U1]. Nodes start on the previous release, and restart on the
  * latest release one at a time. Some are downgraded again while their directory still allows it.
  */
 final class RollingUpgrade {
@@ -25,8 +25,8 @@ final class RollingUpgrade {
         highestFirst = random.nextBoolean();
         boolean mixed = random.nextInt(4) == 0; // mixed releases from the start
         cluster.nodes()
-                .forEach(
-                        node -> node.version(mixed && random.nextBoolean() ? FeatureLevel.LATEST : FeatureLevel.FIRST));
+                .forEach(node ->
+                        node.version(mixed && random.nextBoolean() ? FeatureLevel.LATEST : FeatureLevel.OLDEST_SERVED));
     }
 
     void start() {
@@ -44,11 +44,11 @@ final class RollingUpgrade {
         if (chosen.version() == FeatureLevel.LATEST && random.nextInt(3) == 0) {
             chosen.crash(Loss.NONE);
             if (cluster.monitor().levels.canDowngrade(chosen.id())) {
-                chosen.version(FeatureLevel.FIRST);
+                chosen.version(FeatureLevel.OLDEST_SERVED);
             }
         } else {
             nodes.stream()
-                    .filter(node -> node.version() == FeatureLevel.FIRST)
+                    .filter(node -> node.version() == FeatureLevel.OLDEST_SERVED)
                     .reduce((lower, higher) -> highestFirst ? higher : lower)
                     .ifPresent(RollingUpgrade::upgrade);
         }

@@ -13,7 +13,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.schedule.Definition;
 import io.ngrid.node.schedule.ScheduleState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.ScheduleView;
 import io.ngrid.spi.view.Schedules;
 import java.time.Duration;
@@ -175,8 +174,7 @@ final class ScheduleWorkload {
     /** A deleted state gets no time to live, because the guarantee ends with the state, and downtime in a run can last days. */
     private static Action commit(long version, ScheduleState.Step step) {
         List<Action> parts = new ArrayList<>();
-        parts.add(new MapAction.Put(
-                Schedules.MAP, bytes(NAME), step.state().encode(FeatureLevel.LATEST), MapAction.Condition.ALWAYS, 0));
+        parts.add(new MapAction.Put(Schedules.MAP, bytes(NAME), step.state().encode(), MapAction.Condition.ALWAYS, 0));
         if (step.due() != ScheduleState.NEVER) {
             AtomicPart.OfferWithOptions offer = step.state().definition().offer(step.due(), "bytes");
             parts.add(OptionActions.offer(offer.queue(), offer.element(), offer.options()));

@@ -3,7 +3,6 @@ package io.ngrid.simulation;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
@@ -188,11 +187,6 @@ final class SimulatedCluster {
     int tolerableLosses() {
         Quorums quorums = quorums();
         return quorums.voters() - Math.max(quorums.election(), quorums.replication());
-    }
-
-    /** Whether the feature level supports learners and membership changes. */
-    boolean supportsLearners() {
-        return monitor.levels.committed() >= FeatureLevel.MEMBERS;
     }
 
     private NGridConfig.Builder template(int number) {

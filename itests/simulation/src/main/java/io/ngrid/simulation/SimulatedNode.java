@@ -127,9 +127,6 @@ final class SimulatedNode {
     void version(int knownLevel) {
         cluster.trace().note(id() + " gets the release with feature level " + knownLevel);
         version = knownLevel;
-        if (knownLevel < FeatureLevel.DOWNTIME) {
-            cluster.monitor().time.allowPauses();
-        }
     }
 
     /** Sets its wall clock forwards or backwards, whether or not the node is running. */
@@ -457,6 +454,11 @@ final class SimulatedNode {
         cluster.monitor().rolledBack(id());
     }
 
+    /** Gives a node that has never started the disk of a recorded one. */
+    void mount(MemoryDisk recorded) {
+        disk = recorded.copy();
+    }
+
     /** Replaces the disk without marking the node as damaged, for a node that was removed from the cluster. */
     void replaceDisk() {
         if (isUp()) {
@@ -501,6 +503,11 @@ final class SimulatedNode {
 
     boolean isUp() {
         return engine != null;
+    }
+
+    /** Whether it has applied a feature level at which it serves. */
+    boolean hasServedLevel() {
+        return Objects.requireNonNull(engine).level() >= FeatureLevel.OLDEST_SERVED;
     }
 
     GridClient client() {

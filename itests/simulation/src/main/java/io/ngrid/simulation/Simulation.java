@@ -195,7 +195,7 @@ public final class Simulation {
         }
         upgrades = plan.variations().contains(Variation.UPGRADE) ? new RollingUpgrade(cluster) : null;
         if (upgrades == null && cluster.time().random().nextInt(5) == 0) {
-            cluster.nodes().forEach(node -> node.version(FeatureLevel.FIRST));
+            cluster.nodes().forEach(node -> node.version(FeatureLevel.OLDEST_SERVED));
         }
         boolean withRollbacks = plan.variations().contains(Variation.ROLLBACKS)
                 && plan.durability() == Durability.FSYNC
@@ -370,7 +370,7 @@ public final class Simulation {
             await("[U1]", "the highest feature level that all nodes support", 15 * SECOND, upgrades::isComplete);
             awaitLeader(this::hasLeader); // the upgrade disconnects older nodes, so all nodes reconnect
         }
-        if (cluster.supportsLearners() && !cluster.mayLoseWrites) {
+        if (!cluster.mayLoseWrites) {
             restartDegraded();
             await("[M4]", "every node is a voter again", 20 * SECOND, this::isComplete);
             awaitLeader(this::hasLeader);
@@ -438,7 +438,7 @@ public final class Simulation {
         awaitLeader(this::hasLeader);
         if (unlisted != null) {
             unlisted.settle();
-            await("[M2]", "the unlisted node is a learner or is refused", 10 * SECOND, unlisted::hasExpectedState);
+            await("[M2]", "the unlisted node is a learner", 10 * SECOND, unlisted::hasExpectedState);
         }
         workload.stop();
         if (consumers != null) {

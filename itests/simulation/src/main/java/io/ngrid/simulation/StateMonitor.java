@@ -14,8 +14,8 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -80,7 +80,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 stateAtEpochStart = before;
             }
             boolean timersContinue = EpochStart.isPlanned(entry) // [Q8]
-                    || (before.level() >= FeatureLevel.PLANNED_TRANSFERS
+                    || (before.level() >= ReplayLevels.PLANNED_TRANSFERS
                             && before.queues().isEmpty()
                             && before.maps().isEmpty());
             monitor.deliveries.beforeApply(entry, timersContinue);
@@ -300,7 +300,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
         byte[] checkpoint = bytes(state);
         try {
             return Arrays.equals(checkpoint, bytes(expected))
-                    || (state.level() >= FeatureLevel.COMPACT_STATE
+                    || (state.level() >= ReplayLevels.COMPACT_STATE
                             && StateCodec.read(new DataInputStream(new ByteArrayInputStream(checkpoint)))
                                     .equals(expected));
         } catch (IOException e) {

@@ -4,7 +4,6 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.view.DiskHealth;
@@ -125,7 +124,7 @@ final class StatusCheck {
                 status.role() == MemberRole.VOTER,
                 quorums.heard(),
                 quorums.isEnough(),
-                hasStuckRepair() && quorums.mayFail() < expected.mayFail() ? expected.mayFail() : quorums.mayFail(),
+                quorums.mayFail(),
                 quorums.writesAllowed(),
                 status.leader());
         cluster.monitor()
@@ -133,13 +132,6 @@ final class StatusCheck {
                         actual.equals(expected),
                         "[M9]",
                         () -> "the status is " + actual + " instead of " + expected + "; " + cluster.states());
-    }
-
-    /** Below the level at which it can set them aside, a node with unreadable elements tells its peers that its disk is impaired [D6]. */
-    private boolean hasStuckRepair() {
-        return running().stream()
-                .anyMatch(node -> node.integrity().missingElements() > 0
-                        && status(node).featureLevel() < FeatureLevel.DAMAGED_ELEMENTS);
     }
 
     private List<SimulatedNode> running() {

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 
 /**
  * A new node that lists all others as peers but is not listed by any of them. It must never become a voter or disrupt the
- * cluster. It joins as a learner [M2], or reports that it was refused if the feature level is too low [M1].
+ * cluster. It joins as a learner [M2].
  */
 final class UnlistedNode {
     private static final long SECOND = SimulatedCluster.SECOND;
@@ -49,12 +49,9 @@ final class UnlistedNode {
         }
     }
 
-    /**
-     * Whether the node is a learner or refused, as the feature level requires, or is stranded by entries that the
-     * others have lost [R1].
-     */
+    /** Whether the node is a learner, or is stranded by entries that the others have lost [R1]. */
     boolean hasExpectedState() {
-        return node.is(cluster.supportsLearners() ? NodeState.FOLLOWER : NodeState.REFUSED)
+        return node.is(NodeState.FOLLOWER)
                 || node.is(NodeState.DEGRADED) && cluster.monitor().logs.isStranded(node.id());
     }
 }

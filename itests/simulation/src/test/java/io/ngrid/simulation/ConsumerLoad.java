@@ -13,7 +13,6 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class ConsumerLoad {
             machine.segmentBytes = 4 << 20;
             cluster.add(machine, 500_000, 1_000_000);
         }
-        cluster.node(1).version(FeatureLevel.REPLICA_BODIES - 1); // so that all bodies cross the link [R9]
+        cluster.monitor().hidesReplicas = true; // so that all bodies cross the link [R9]
         cluster.startAll();
         cluster.time().runUntil(cluster.node(3)::isLeader, 20 * SECOND);
         follower = cluster.node(1);

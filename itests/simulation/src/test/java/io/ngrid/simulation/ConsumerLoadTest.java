@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Runs of {@link ConsumerLoad} with each kind of consumer [R8].
  *
- * <p>Polls and receives saturate a follower's link, and no small call of that node may fail. The runs use feature level 13, at which all
- * bodies cross the link.
+ * <p>Polls and receives saturate a follower's link, and no small call of that node may fail. All bodies cross the link, as they do
+ * for a node whose replica lags.
  */
 @Tag("slow")
 class ConsumerLoadTest {

@@ -8,7 +8,6 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.spi.FeatureLevel;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -176,13 +175,5 @@ class CostTest {
                 .as("six, plus at most one round of heartbeats")
                 .isLessThanOrEqualTo(12);
         assertThat(cost.allocated() / READS).as("bytes per read").isLessThanOrEqualTo(5_200);
-    }
-
-    /** [U1] */
-    @Test
-    void readsAreNotBatchedBelowRequiredFeatureLevel() {
-        cluster.node(3).version(FeatureLevel.JOINED_READS - 1);
-
-        assertThat(reads().messages()).isGreaterThan(2 * READS);
     }
 }

@@ -50,11 +50,9 @@ class FollowerReadTest {
     }
 
     /** The division drops the periodic heartbeats. */
-    @ParameterizedTest
-    @CsvSource({"12, 2", "11, 6"})
-    void readTakesOneRoundTripFromItsLevel(int level, int messages) {
+    @Test
+    void readTakesOneRoundTrip() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
-        cluster.node(2).version(level);
         start(cluster);
         long before = cluster.monitor().messages();
 
@@ -62,7 +60,7 @@ class FollowerReadTest {
             cluster.await(cluster.node(1).client().read(SIZE, 20 * SECOND));
         }
 
-        assertThat((cluster.monitor().messages() - before) / READS).isEqualTo(messages);
+        assertThat((cluster.monitor().messages() - before) / READS).isEqualTo(2);
     }
 
     /** The other nodes can elect a leader unless the two are a commit quorum. */

@@ -87,6 +87,15 @@ record RecordedCluster(List<LogEntry> committed, long hash, List<MemoryDisk> dis
                 && logs.copies().stream().anyMatch(copy -> copy.durable.end() < logs.committedIndex());
     }
 
+    /** Gives the files to the nodes of a cluster that has not started, and the committed entries to its monitors. */
+    void mountOn(SimulatedCluster cluster) {
+        committed.forEach(cluster.monitor().logs::committedEarlier);
+        cluster.monitor().time.allowPauses();
+        for (int node = 0; node < NODES; node++) {
+            cluster.nodes().get(node).mount(disks.get(node));
+        }
+    }
+
     private void write(Path file) throws IOException {
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
             out.writeInt(committed.size());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A test fails without each rule of [R9], if a write is shared below its feature level, and if consumers do not take turns [S5]. */
+/** A test fails without each rule of [R9], and if consumers do not take turns [S5]. */
 class ReplicaMutantsTest {
     private static final String BODIES = "node/client/src/main/java/io/ngrid/node/client/session/ReplicaBodies.java";
     private static final String LOOP = "node/server/src/main/java/io/ngrid/node/loop/";
@@ -86,14 +86,6 @@ class ReplicaMutantsTest {
                     EVENTS),
             new MutationCase(
                     Mutant.of(
-                            "235",
-                            "an older release gets abridged responses",
-                            LOOP + "group/LeaderRole.java",
-                            "FeatureLevel.REPLICA_BODIES",
-                            "FeatureLevel.FIRST"),
-                    READ + "olderReleaseGetsItsBodies"),
-            new MutationCase(
-                    Mutant.of(
                             "236a",
                             "the answer to a resend is abridged again",
                             OMISSION,
@@ -124,14 +116,6 @@ class ReplicaMutantsTest {
                             "awaited.merge(to, index, Math::max);",
                             ""),
                     READ + "localReadDoesNotWaitForTheNextEntry"),
-            new MutationCase(
-                    Mutant.of(
-                            "238",
-                            "an atomic step is shared below its feature level",
-                            "node/command/src/main/java/io/ngrid/node/rpc/WriteBatcher.java",
-                            "FeatureLevel.SHARED_WRITES",
-                            "FeatureLevel.SHARED_BATCHES"),
-                    READ + "largeAtomicStepWorksBesideAnOlderRelease"),
             new MutationCase(
                     Mutant.of(
                             "240",

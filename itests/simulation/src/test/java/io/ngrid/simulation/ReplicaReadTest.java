@@ -8,14 +8,11 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.ClientRequest;
@@ -162,28 +159,6 @@ class ReplicaReadTest {
         assertThat(abridged).isZero();
     }
 
-    @Test
-    void olderReleaseGetsItsBodies() {
-        follower.version(FeatureLevel.REPLICA_BODIES - 1);
-        start();
-        offer(2, SIZE);
-        receive(1);
-
-        assertThat(abridged).isZero();
-    }
-
-    @Test
-    void largeAtomicStepWorksBesideAnOlderRelease() {
-        other.version(FeatureLevel.SHARED_WRITES - 1);
-        start();
-        Action offer = new QueueAction.Offer("orders", List.of(Values.encode(1, SIZE)));
-
-        assertThat(write(follower, new CompositeAction.Atomically(List.of(), List.of(offer)))
-                        .result())
-                .isInstanceOf(Result.Step.class);
-        receive(1);
-    }
-
     /** Without its acknowledgements, the leader stops sending entries to the follower. */
     @Test
     void replicaThatIsBehindCausesNoFallback() {
@@ -263,15 +238,6 @@ class ReplicaReadTest {
                 cluster.await(other.client()
                         .receiveWaiting(new DeliveryAction.Receive("orders", 1, SECOND), TIMEOUT, TIMEOUT)),
                 1);
-    }
-
-    @Test
-    void lateResponseCompletesTheReceiveOfAnOlderDegradedRelease() {
-        follower.version(FeatureLevel.REPLICA_BODIES - 1);
-
-        check(receiveWhileDegrading().join(), 1);
-
-        assertThat(abridged).isZero();
     }
 
     private CompletableFuture<GridClient.WriteResult> receiveWhileDegrading() {

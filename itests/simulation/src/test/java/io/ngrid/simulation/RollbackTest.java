@@ -3,11 +3,12 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -78,16 +79,9 @@ class RollbackTest extends ThreeNodeFixture {
     }
 
     @Test
-    void detectsRollbackAfterUpgradeWithoutNewElection() {
-        cluster.nodes().forEach(node -> node.version(FeatureLevel.FIRST));
+    void detectsRollbackAfterMigrationWithoutNewElection() throws IOException {
+        RecordedCluster.read(ReplayLevels.FIRST).mountOn(cluster);
         start();
-        for (SimulatedNode node : cluster.nodes()) {
-            node.crash(Loss.NONE);
-            node.version(FeatureLevel.LATEST);
-            node.start();
-            cluster.time().runFor(3 * SECOND);
-        }
-        cluster.time().runUntil(cluster::supportsLearners, 60 * SECOND);
         // the highest ID leads, so there are no more leadership transfers
         cluster.time().runUntil(cluster.node(3)::isLeader, 30 * SECOND);
         cluster.time().runFor(2 * SECOND);

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -317,18 +318,10 @@ class TimeTest extends ThreeNodeFixture {
     }
 
     @Test
-    void upgradedClusterCountsDowntimeOnlyOnceLimitIsSet() {
-        cluster.nodes().forEach(node -> node.version(FeatureLevel.DOWNTIME - 1));
+    void upgradedClusterCountsDowntimeOnlyOnceLimitIsSet() throws IOException {
+        RecordedCluster.read(ReplayLevels.DOWNTIME - 1).mountOn(cluster);
         begin();
         run(30);
-        down(WEEKEND);
-        cluster.nodes().forEach(node -> node.version(FeatureLevel.DOWNTIME));
-        limit("7d"); // has no effect before the level rises
-        up(1, 2, 3);
-        assertUncounted(WEEKEND);
-        initialLag = lag();
-        run(5);
-        assertThat(state().level()).isEqualTo(FeatureLevel.DOWNTIME);
 
         down(WEEKEND);
         limit("");

@@ -4,6 +4,7 @@ import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.PeerStatus;
@@ -16,14 +17,14 @@ public final class TestPeers {
     /** The identity of a node that belongs to no cluster yet. */
     public static LocalIdentity withoutCluster(StorageId storage) {
         return new LocalIdentity(
-                storage, null, List.of(), false, FeatureLevel.FIRST, FeatureLevel.LATEST, List.of(), "");
+                storage, null, List.of(), false, ReplayLevels.FIRST, FeatureLevel.LATEST, List.of(), "");
     }
 
     /** The identity of a node of this release, without a feature level in its log. */
     public static LocalIdentity inCluster(
             StorageId storage, ClusterId cluster, List<Member> voters, boolean provisional) {
         return new LocalIdentity(
-                storage, cluster, voters, provisional, FeatureLevel.FIRST, FeatureLevel.LATEST, List.of(), "");
+                storage, cluster, voters, provisional, ReplayLevels.FIRST, FeatureLevel.LATEST, List.of(), "");
     }
 
     /** The identity of a node with {@code level} in its log, whose release supports up to {@code knownLevel}. */

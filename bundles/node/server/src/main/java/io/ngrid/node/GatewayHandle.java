@@ -25,7 +25,6 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.LabelledScan;
 import io.ngrid.spi.gateway.Mark;
@@ -104,9 +103,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
 
     @Override
     public void subscribe(QueueSettings settings, Provenance provenance) {
-        Action action = hasProvenance()
-                ? new CatalogAction.CreateSubscription(settings, provenance)
-                : new CatalogAction.DefineQueue(settings, false);
+        Action action = new CatalogAction.CreateSubscription(settings, provenance);
         audit(provenance.user())
                 .run("queue-create", settings.name(), "subscribed", () -> parts.definitions.define(action));
     }
@@ -114,9 +111,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public void unsubscribe(Subscription subscription, String user) {
         String name = subscription.name();
-        Action action = hasProvenance()
-                ? new CatalogAction.DeleteSubscription(name, subscription.created())
-                : new CatalogAction.DeleteQueue(name, "", true);
+        Action action = new CatalogAction.DeleteSubscription(name, subscription.created());
         audit(user).run("queue-delete", name, "unsubscribed", () -> parts.definitions.define(action));
     }
 
@@ -130,13 +125,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     }
 
     private Audit audit(String user) {
-        return new Audit(
-                parts.management.auditTrail::audit,
-                new Actor(user, hasProvenance() ? Actor.Channel.AMQP : Actor.Channel.JAVA));
-    }
-
-    private boolean hasProvenance() {
-        return appliedIfOpen().level() >= FeatureLevel.PROVENANCE;
+        return new Audit(parts.management.auditTrail::audit, new Actor(user, Actor.Channel.AMQP));
     }
 
     @Override

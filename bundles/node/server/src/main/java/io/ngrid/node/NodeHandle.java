@@ -314,7 +314,7 @@ class NodeHandle implements NGridNode, GatewayHost {
 
     @Override
     public int featureLevel() {
-        return Math.max(0, parts.engine.level());
+        return parts.engine.level();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeView;
@@ -289,7 +290,7 @@ class DamagedFilesTest {
 
     @Test
     void leaderYieldsToPeersThatAreTooOldToBeAsked() throws IOException {
-        levels.putAll(Map.of("node-1", FeatureLevel.PEER_REPAIR - 1, "node-2", FeatureLevel.PEER_REPAIR - 1));
+        levels.putAll(Map.of("node-1", ReplayLevels.PEER_REPAIR - 1, "node-2", ReplayLevels.PEER_REPAIR - 1));
         start(3);
         damage(3, 5, Damage.BIT);
         assertThat(drain(1)).isEqualTo(elements(1, COUNT));

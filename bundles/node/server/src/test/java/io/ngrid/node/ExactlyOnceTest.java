@@ -13,7 +13,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.Versioned;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -44,7 +44,7 @@ class ExactlyOnceTest {
         nodes = new TestCluster(directory, 3, NGridNodes::start).start();
         await().atMost(Timeouts.HANG)
                 .until(() -> nodes.all().stream()
-                        .allMatch(node -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES));
+                        .allMatch(node -> ((NodeView) node).status().featureLevel() >= ReplayLevels.DELIVERIES));
         await().until(() -> nodes.all().stream().allMatch(node -> node.leader().isPresent()));
     }
 

@@ -20,6 +20,7 @@ import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeReport;
@@ -53,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling upgrade of three nodes to a higher feature level [U1]. */
 class FeatureLevelTest {
-    private static final int OLD = FeatureLevel.FIRST;
+    private static final int OLD = ReplayLevels.FIRST;
     private static final int NEW = FeatureLevel.LATEST;
     private static final Duration TIMEOUT = Timeouts.HANG;
 
@@ -140,7 +141,7 @@ class FeatureLevelTest {
     void elementOperationsWaitForTheLastNodeAtLevelSix() {
         start(1, NEW);
         start(2, NEW);
-        start(3, FeatureLevel.ELEMENTS - 1);
+        start(3, ReplayLevels.ELEMENTS - 1);
         offerOn(1, "one");
         QueueAdmin<String> admin = node(1).queue("q", Codecs.string()).admin();
 
@@ -216,7 +217,7 @@ class FeatureLevelTest {
 
     @Test
     void searchWorksAtLevelNineButItsActionsDoNot() {
-        start(1, FeatureLevel.DIAGNOSIS - 1, Duration.ofHours(1), 1);
+        start(1, ReplayLevels.DIAGNOSIS - 1, Duration.ofHours(1), 1);
         offerOn(1, "one");
         ElementStore store = node(1).elements("q");
 

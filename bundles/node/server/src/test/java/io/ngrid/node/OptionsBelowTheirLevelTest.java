@@ -22,6 +22,7 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OptionsBelowTheirLevelTest {
     @Test
     void callsAreNotExecuted(@TempDir Path directory) {
-        try (RunningNode node = node(directory, FeatureLevel.OFFER_OPTIONS - 1)) {
+        try (RunningNode node = node(directory, ReplayLevels.OFFER_OPTIONS - 1)) {
             node.start();
             assertRefusals(node);
         }
@@ -51,7 +52,7 @@ class OptionsBelowTheirLevelTest {
 
     @Test
     void prioritiesChoicesAndLargeStepsAreNotExecuted(@TempDir Path directory) throws InterruptedException {
-        try (RunningNode node = node(directory, FeatureLevel.PRIORITIES - 1)) {
+        try (RunningNode node = node(directory, ReplayLevels.PRIORITIES - 1)) {
             node.start();
             DistributedQueue<String> queue = node.queue("q", Codecs.string());
             DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
@@ -102,7 +103,7 @@ class OptionsBelowTheirLevelTest {
 
     @Test
     void coordinationIsNotExecuted(@TempDir Path directory) {
-        try (RunningNode node = node(directory, FeatureLevel.COORDINATION - 1)) {
+        try (RunningNode node = node(directory, ReplayLevels.COORDINATION - 1)) {
             node.start();
             DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
             AtomicPart offer = node.queue("q", Codecs.string()).offering("job");
@@ -123,7 +124,7 @@ class OptionsBelowTheirLevelTest {
 
     @Test
     void deliveryLimitsAreRefusedOrIgnored(@TempDir Path directory) throws InterruptedException {
-        try (RunningNode node = node(directory, FeatureLevel.DELIVERY_LIMITS - 1)) {
+        try (RunningNode node = node(directory, ReplayLevels.DELIVERY_LIMITS - 1)) {
             node.start();
             for (Map.Entry<String, String> limit :
                     Map.of("in.flight.max", "1", "delivery.rate", "1/1h").entrySet()) {

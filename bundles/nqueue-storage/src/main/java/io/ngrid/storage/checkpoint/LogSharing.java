@@ -1,6 +1,6 @@
 package io.ngrid.storage.checkpoint;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.storage.checkpoint.PendingBodies.Batch;
 import io.ngrid.storage.log.LogSegment;
 import io.ngrid.storage.log.SegmentedLog;
@@ -127,7 +127,7 @@ public final class LogSharing {
 
     private SegmentedLog.@Nullable Location locate(Batch batch) {
         SegmentedLog.Location location =
-                batch.entry() == 0 || level.getAsInt() < FeatureLevel.SHARED_BODIES ? null : log.locate(batch.entry());
+                batch.entry() == 0 || level.getAsInt() < ReplayLevels.SHARED_BODIES ? null : log.locate(batch.entry());
         return location == null || location.segment().header.size() > MAX_SEGMENT_BYTES ? null : location;
     }
 

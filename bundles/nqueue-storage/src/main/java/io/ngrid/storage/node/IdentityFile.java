@@ -2,7 +2,7 @@ package io.ngrid.storage.node;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Identity;
@@ -52,7 +52,7 @@ public final class IdentityFile {
         StorageId storage = new StorageId(new UUID(in.readLong(), in.readLong()));
         ClusterId cluster = in.readBoolean() ? new ClusterId(new UUID(in.readLong(), in.readLong())) : null;
         long start = in.readLong();
-        int level = hasLevel ? in.readInt() : FeatureLevel.FIRST;
+        int level = hasLevel ? in.readInt() : ReplayLevels.FIRST;
         Restore restore = in.available() == 0
                 ? null
                 : new Restore(new ClusterId(new UUID(in.readLong(), in.readLong())), in.readBoolean());
@@ -74,7 +74,7 @@ public final class IdentityFile {
             write(out, cluster.value());
         }
         out.writeLong(identity.start());
-        boolean hasLevel = identity.level() != FeatureLevel.FIRST;
+        boolean hasLevel = identity.level() != ReplayLevels.FIRST;
         if (hasLevel) {
             out.writeInt(identity.level());
         }

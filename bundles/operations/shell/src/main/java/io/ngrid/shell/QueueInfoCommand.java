@@ -1,7 +1,6 @@
 package io.ngrid.shell;
 
 import io.ngrid.api.Names;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.NodeStatus;
@@ -48,15 +47,13 @@ public final class QueueInfoCommand extends TableCommand {
                     new Cell(String.valueOf(damaged), damaged + ", counted as delayed or dead: see ngrid:findings"));
         }
         print(out, details);
-        if (hasDeliveries()) {
-            if (isForTerminal(out)) {
-                out.print("");
-            }
-            List<HeldElement> held = queues().held(queue);
-            print(out, ElementTables.held(held), ElementTables.deadLetters(queues().deadLetters(queue, 0, max)));
-            if (held.size() < status.deliveries().inFlight()) {
-                note(out, "All elements in flight: ngrid:element-list --state in-flight " + queue);
-            }
+        if (isForTerminal(out)) {
+            out.print("");
+        }
+        List<HeldElement> held = queues().held(queue);
+        print(out, ElementTables.held(held), ElementTables.deadLetters(queues().deadLetters(queue, 0, max)));
+        if (held.size() < status.deliveries().inFlight()) {
+            note(out, "All elements in flight: ngrid:element-list --state in-flight " + queue);
         }
     }
 
@@ -73,17 +70,13 @@ public final class QueueInfoCommand extends TableCommand {
                 : queues().damagedElements(queue).count();
     }
 
-    private boolean hasDeliveries() {
-        return monitoring().status().featureLevel() >= FeatureLevel.DELIVERIES;
-    }
-
     private Map<String, Object> json(NodeStatus.QueueView status) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("queue", find("queue", queue, summaries(), QueueSummary::name));
         json.put("settings", queues().settings(queue));
         json.put("deliveries", status.deliveries());
-        json.put("held", hasDeliveries() ? queues().held(queue) : List.of());
-        json.put("deadLetters", hasDeliveries() ? queues().deadLetters(queue, 0, max) : List.of());
+        json.put("held", queues().held(queue));
+        json.put("deadLetters", queues().deadLetters(queue, 0, max));
         json.put("damaged", damaged(status));
         return json;
     }

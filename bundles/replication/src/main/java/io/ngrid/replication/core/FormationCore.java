@@ -3,9 +3,9 @@ package io.ngrid.replication.core;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.replication.Formation;
 import io.ngrid.spi.replication.FormationEffect;
@@ -147,7 +147,7 @@ public final class FormationCore implements Formation {
     }
 
     private void adoptOrExclude(Member from, FormationNotice notice, Configuration formed, List<FormationEffect> out) {
-        if (!isExcluded() && formed.isVoter(self) || notice.level() >= FeatureLevel.MEMBERS) {
+        if (!isExcluded() && formed.isVoter(self) || notice.level() >= ReplayLevels.MEMBERS) {
             exclusion = null;
             adopt(Objects.requireNonNull(notice.entry()), out);
             return;

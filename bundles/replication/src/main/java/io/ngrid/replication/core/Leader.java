@@ -3,10 +3,10 @@ package io.ngrid.replication.core;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.replication.ReplicationEffect;
 import io.ngrid.spi.replication.ReplicationEvent.Lead;
@@ -378,7 +378,7 @@ final class Leader {
     }
 
     private boolean admitsLearners() {
-        return local.configuration().level() >= FeatureLevel.MEMBERS;
+        return local.configuration().level() >= ReplayLevels.MEMBERS;
     }
 
     /**

@@ -10,6 +10,7 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.replication.FormationEffect;
@@ -370,7 +371,7 @@ final class FormationSim {
                     new NodeInfo(id(), "host-" + number, 7400),
                     storage,
                     entry == null ? restore : cluster(),
-                    FeatureLevel.FIRST);
+                    ReplayLevels.FIRST);
         }
 
         @Override

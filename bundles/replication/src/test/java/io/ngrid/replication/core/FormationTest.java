@@ -9,9 +9,9 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.replication.FormationEffect;
@@ -115,7 +115,7 @@ class FormationTest {
     }
 
     private static Peer peer(Member member, ClusterId cluster) {
-        return new Peer(new NodeInfo(member.node(), "host", 7400), member.storage(), cluster, FeatureLevel.FIRST);
+        return new Peer(new NodeInfo(member.node(), "host", 7400), member.storage(), cluster, ReplayLevels.FIRST);
     }
 
     @Test
@@ -388,7 +388,7 @@ class FormationTest {
         FormationCore core = highestOfTwo();
         Member one = SimCluster.member(1);
         core.handle(new FormationEvent.Disconnected(one), 0);
-        Peer moved = new Peer(new NodeInfo(one.node(), "elsewhere", 9999), one.storage(), null, FeatureLevel.FIRST);
+        Peer moved = new Peer(new NodeInfo(one.node(), "elsewhere", 9999), one.storage(), null, ReplayLevels.FIRST);
         core.handle(new FormationEvent.Connected(moved), 0);
         FormationNotice notice = toTwo(List.of(one.node(), SimCluster.member(2).node()));
         assertThat(core.handle(new FormationEvent.Received(one, notice), 0).get(0))

@@ -44,8 +44,8 @@ public final class Policies {
     }
 
     /** Returns the settings with which a client creates a queue, subscription or topic. */
-    public QueueSettings applyTo(QueueSettings queue, int level) {
-        return of(queue).map(policy -> policy.applyTo(queue, level)).orElse(queue);
+    public QueueSettings applyTo(QueueSettings queue) {
+        return of(queue).map(policy -> policy.applyTo(queue)).orElse(queue);
     }
 
     /** Lists the policies in the order of their precedence. */

@@ -2,7 +2,6 @@ package io.ngrid.spi.gateway;
 
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.settings.Setting;
@@ -68,21 +67,17 @@ public record Policy(String pattern, QueueSettings values) {
 
     /**
      * Returns the settings of a queue or topic under this policy. Those that the policy omits have their defaults.
-     *
-     * @param level the cluster's feature level; the settings that it cannot store yet are omitted
      */
-    public QueueSettings applyTo(QueueSettings queue, int level) {
+    public QueueSettings applyTo(QueueSettings queue) {
         if (Names.isTopic(queue.name())) {
             return queue.with(
                     queue.deliveries().withDedupWindow(values.deliveries().dedupWindow()));
         }
         QueueSettings result = queue;
         for (Setting<QueueSettings, ?> setting : SETTINGS) {
-            result = setting.level() > level ? result : setting.with(result, setting.get(values));
+            result = setting.with(result, setting.get(values));
         }
-        return level < FeatureLevel.CONVENTIONS
-                ? result
-                : result.with(result.deliveries().withPolicy(pattern));
+        return result.with(result.deliveries().withPolicy(pattern));
     }
 
     /** Whether a queue has a setting that this policy would change, other than a default. */

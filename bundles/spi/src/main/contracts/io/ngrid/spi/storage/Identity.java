@@ -3,6 +3,7 @@ package io.ngrid.spi.storage;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,6 @@ public record Identity(
      * @param start the number of times that the directory has been opened
      */
     public Identity(NodeId node, StorageId storage, @Nullable ClusterId cluster, long start) {
-        this(node, storage, cluster, start, FeatureLevel.FIRST);
+        this(node, storage, cluster, start, ReplayLevels.FIRST);
     }
 }

@@ -37,4 +37,16 @@ public record LocalIdentity(
     public List<NodeId> voterIds() {
         return voters.stream().map(Member::node).toList();
     }
+
+    /**
+     * Whether a peer runs an earlier release with which this node cannot reach a level at which it serves [U2]. Such a peer could become the
+     * leader, and would not raise the level while its installer waits for this node.
+     *
+     * @param peer the identity in the peer's handshake
+     * @return whether the peer must be refused
+     */
+    public boolean isHeldBackBy(LocalIdentity peer) {
+        boolean mayForm = cluster == null && peer.cluster == null && peer.knownLevel >= FeatureLevel.OLDEST_SERVED;
+        return peer.knownLevel < knownLevel && Math.max(level, peer.level) < FeatureLevel.OLDEST_SERVED && !mayForm;
+    }
 }

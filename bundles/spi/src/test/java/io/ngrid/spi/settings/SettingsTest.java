@@ -11,6 +11,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -170,7 +171,7 @@ class SettingsTest {
             assertThat(table.optional())
                     .allSatisfy(setting -> assertThat(setting.level())
                             .as(setting.key())
-                            .isBetween(FeatureLevel.DELIVERIES, FeatureLevel.LATEST));
+                            .isBetween(ReplayLevels.DELIVERIES, FeatureLevel.LATEST));
             assertThat(table.optional().stream()
                             .filter(setting -> !atFixedPositions.contains(setting.key()))
                             .map(Setting::flag))

@@ -4,7 +4,6 @@ import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** The magic number and versions come first in every protocol version, and the existing fields never move. */
+/** The magic number and versions come first in every protocol version, and the existing fields never move. The shorter forms are read so that their senders learn why they are refused [U2]. */
 final class HandshakeLayout implements Layout<Handshake> {
     private static final int VERSION = 4;
     private static final int WITH_BULK = 2;
@@ -60,8 +59,8 @@ final class HandshakeLayout implements Layout<Handshake> {
         List<NodeId> voterIds = in.nodes();
         List<NodeInfo> peers = in.addresses();
         boolean bulk = version >= WITH_BULK && in.bool();
-        int level = version >= WITH_LEVELS ? in.u16() : FeatureLevel.FIRST;
-        int knownLevel = version >= WITH_LEVELS ? in.u16() : FeatureLevel.FIRST;
+        int level = version >= WITH_LEVELS ? in.u16() : 0;
+        int knownLevel = version >= WITH_LEVELS ? in.u16() : 0;
         String nodeVersion = version >= WITH_NODE_VERSION ? printable(in.bytes()) : "";
         return new Handshake(
                 minVersion,

@@ -7,7 +7,6 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.util.List;
 import java.util.Optional;
@@ -22,20 +21,9 @@ final class Catalog {
 
     private Catalog() {}
 
-    /** Waits until this node knows every acknowledged change, and refuses a cluster that cannot serve AMQP clients yet. */
-    static void catchUp(GatewayNode node) {
-        node.catchUp();
-        if (node.featureLevel() < FeatureLevel.TOPICS) {
-            throw new Refusal(
-                    AmqpError.PRECONDITION_FAILED,
-                    "The cluster is at feature level " + node.featureLevel() + ", and AMQP clients need level "
-                            + FeatureLevel.TOPICS + ". Upgrade all nodes; ngrid:level-raise shows what is missing.");
-        }
-    }
-
     /** Returns the current settings of a queue or topic that has existed. Blocks. */
     static QueueSettings require(GatewayNode node, String name) {
-        catchUp(node);
+        node.catchUp();
         return node.queueSettings(name).orElseThrow(() -> Refusals.gone(name));
     }
 
@@ -45,7 +33,7 @@ final class Catalog {
         try {
             var unused = node.queue(settings, Codecs.bytes()).sizeAsLong();
         } catch (ConfigurationException e) {
-            catchUp(node);
+            node.catchUp();
             return node.queueSettings(name)
                     .orElseThrow(() -> new Refusal(AmqpError.NOT_FOUND, String.valueOf(e.getMessage()), e));
         }

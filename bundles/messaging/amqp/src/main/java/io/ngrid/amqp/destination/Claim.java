@@ -82,7 +82,7 @@ final class Claim {
 
     private synchronized Optional<String> attempt(
             GatewayNode node, Function<GatewayNode, String> prepare, Supplier<Refusal> inUse) {
-        Catalog.catchUp(node);
+        node.catchUp();
         ClaimTable table = claims.table(node);
         table.create();
         attempted = true;

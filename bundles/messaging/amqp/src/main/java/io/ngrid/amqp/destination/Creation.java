@@ -76,8 +76,7 @@ record Creation(Client client, GatewayNode node, Permission use) {
                         .with(DeliverySettings.UNSET.withTopic(topic.name())))
                 .orElse(QueueSettings.of(name, Messages.AMQP));
         QueueSettings created = Catalog.create(
-                node,
-                origin(address).isPresent() ? settings : client.policies().applyTo(settings, node.featureLevel()));
+                node, origin(address).isPresent() ? settings : client.policies().applyTo(settings));
         node.auditCreation(name, client.user());
         return created;
     }

@@ -57,7 +57,7 @@ final class DurableSubscriptions {
 
     /** Returns a client's existing subscription, if the user may use it. */
     Subscription find(GatewayNode node, SubscriptionId id, boolean shared) {
-        Catalog.catchUp(node);
+        node.catchUp();
         Subscription found = id.among(node.subscriptions())
                 .orElseThrow(() -> new Refusal(
                         AmqpError.NOT_FOUND,
@@ -69,7 +69,7 @@ final class DurableSubscriptions {
 
     /** Checks a request without changing anything. */
     Plan plan(GatewayNode node, SubscriptionId id, String topic, Selector selector, boolean shared) {
-        Catalog.catchUp(node);
+        node.catchUp();
         List<Subscription> named = id.queues(topic)
                 .map(node::subscription)
                 .flatMap(Optional::stream)
@@ -156,9 +156,8 @@ final class DurableSubscriptions {
             QueueSettings settings = replaced != null && replaced.name().equals(plan.queue())
                     ? replaced.settings()
                     : client.policies()
-                            .applyTo(
-                                    QueueSettings.of(plan.queue(), codec).with(DeliverySettings.UNSET.withTopic(topic)),
-                                    node.featureLevel());
+                            .applyTo(QueueSettings.of(plan.queue(), codec)
+                                    .with(DeliverySettings.UNSET.withTopic(topic)));
             HeaderFilter filter = HeaderFilter.selector(Selectors.text(selector));
             node.subscribe(
                     settings.with(settings.deliveries().withTopic(topic).withFilter(filter)),
@@ -169,7 +168,7 @@ final class DurableSubscriptions {
 
     /** Deletes a queue with its messages, if it belongs to the subscription. Closing a link to a declared one only ends the link. */
     void unsubscribe(GatewayNode node, SubscriptionId id, String queue) {
-        Catalog.catchUp(node);
+        node.catchUp();
         id.among(node.subscription(queue).stream().toList()).ifPresent(found -> {
             rules.checkDeletion(found);
             delete(node, id, found);
@@ -184,7 +183,7 @@ final class DurableSubscriptions {
         try {
             node.unsubscribe(subscription, client.user());
         } catch (NotExecutedException e) {
-            Catalog.catchUp(node);
+            node.catchUp();
             if (node.queueSettings(queue).isPresent()) {
                 throw e;
             }

@@ -200,7 +200,7 @@ final class QueueFeed implements Feed {
     @Override
     public CompletableFuture<?> verify() {
         return grid.idempotent(node -> {
-            Catalog.catchUp(node);
+            node.catchUp();
             QueueSettings current = node.queueSettings(name()).orElseThrow(() -> missing(node));
             if (unconfirmed
                     && !current.codec().equals(codec())

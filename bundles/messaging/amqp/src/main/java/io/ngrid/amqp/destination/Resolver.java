@@ -7,7 +7,6 @@ import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.message.Messages;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,7 +34,7 @@ final class Resolver {
      * allows its use, so a client is refused only after the replica has caught up.
      */
     Optional<QueueSettings> known(@Nullable GatewayNode node, Address given, Permission permission) {
-        if (node == null || node.featureLevel() < FeatureLevel.CLIENT_FAILOVER) {
+        if (node == null) {
             return Optional.empty();
         }
         Address address = given.unprefixed(node);
@@ -56,7 +55,7 @@ final class Resolver {
      * exists. A sender also gets settings for a temporary destination that has ended, which can happen to it at any later time as well.
      */
     QueueSettings resolve(GatewayNode node, Address given, Permission permission) {
-        Catalog.catchUp(node);
+        node.catchUp();
         Address address = given.unprefixed(node);
         authorizeAddress(address, permission);
         QueueSettings found = node.queueSettings(address.qualifiedName())
@@ -93,12 +92,6 @@ final class Resolver {
     private void authorizeContent(GatewayNode node, QueueSettings queue, Permission permission) {
         Optional<QueueSettings> origin = node.origin(queue.name());
         origin.ifPresent(source -> authorize(permission, Addresses.toAddress(source.name())));
-        if (origin.isPresent() && permission == Permission.SEND && node.featureLevel() < FeatureLevel.CONVENTIONS) {
-            throw new Refusal(
-                    AmqpError.NOT_ALLOWED,
-                    queue.name()
-                            + " is a dead-letter queue, to which nothing can be sent until all nodes are upgraded.");
-        }
         String topic = origin.orElse(queue).deliveries().topic();
         if (topic != null && Names.isTemporary(queue.name())) {
             throw new Refusal(

@@ -4,7 +4,6 @@ import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Messages;
-import io.ngrid.spi.FeatureLevel;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,10 +43,8 @@ final class Temporaries {
         reserve(attach);
         String codec = topic ? TemporaryTopics.MARKER : Messages.AMQP;
         return attach.resources.step(node -> {
-            if (topic || node.featureLevel() < FeatureLevel.CLIENT_FAILOVER) {
-                Catalog.catchUp(node);
-            }
             if (topic) {
+                node.catchUp();
                 TemporaryTopics.createCarrier(node);
             }
             OwnedTemporary owned = OwnedTemporary.of(grid, node, node.temporaryQueue(new RawCodec(codec)), codec);

@@ -5,12 +5,10 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.LoopThread;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.gateway.GatewayNode;
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,7 +21,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +64,6 @@ public final class Grid implements NodeAccess, AutoCloseable {
     private boolean closed;
 
     private volatile @Nullable GatewayHost host;
-
-    /** Weak, because the bundle of an unbound node may be replaced. */
-    private volatile WeakReference<@Nullable GatewayNode> caughtUp = new WeakReference<>(null);
-
-    private final AtomicBoolean catchingUp = new AtomicBoolean();
 
     /**
      * Uses a node from now on, in place of the previous one.
@@ -215,35 +207,10 @@ public final class Grid implements NodeAccess, AutoCloseable {
         return new NodeClosedException("not executed: the AMQP server has stopped");
     }
 
-    /** Returns the current node if it can commit, and knows the cluster's feature level. */
+    /** Returns the current node if it can commit. */
     public @Nullable GatewayNode serving() {
         GatewayNode current = node();
-        return current != null && current.canServe() && knowsLevel(current) ? current : null;
-    }
-
-    /** A node that is replaying its log reports an earlier level, at which sends and leases would lack their guarantees. */
-    private boolean knowsLevel(GatewayNode node) {
-        if (node.featureLevel() >= FeatureLevel.LATEST || node.equals(caughtUp.get())) {
-            return true;
-        }
-        if (catchingUp.compareAndSet(false, true)) {
-            var unused = CompletableFuture.runAsync(node::catchUp, this::executeUnlessStopped)
-                    .whenComplete((ignored, failure) -> {
-                        if (failure == null) {
-                            caughtUp = new WeakReference<>(node);
-                        }
-                        catchingUp.set(false);
-                    });
-        }
-        return false;
-    }
-
-    private void executeUnlessStopped(Runnable task) {
-        try {
-            blockers.execute(task);
-        } catch (RejectedExecutionException stopped) {
-            // No call needs the node any more.
-        }
+        return current != null && current.canServe() ? current : null;
     }
 
     private void park(Call<?> call) {

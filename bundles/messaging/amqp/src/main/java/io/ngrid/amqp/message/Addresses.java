@@ -3,7 +3,6 @@ package io.ngrid.amqp.message;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Names;
 import io.ngrid.spi.Digests;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.Wildcards;
 import io.ngrid.spi.settings.Escapes;
@@ -59,7 +58,7 @@ public final class Addresses {
 
     /**
      * Removes the prefix that clients of ActiveMQ put before an address, although they also state its kind. Release 1.5.0 took the prefix as a part
-     * of the name. So a destination of that name keeps its address, and all nodes treat the prefix alike until the last one is upgraded.
+     * of the name. So a destination of that name keeps its address.
      *
      * @param topic whether the client has stated that this is a topic
      * @return null if the address applies as it is
@@ -67,7 +66,6 @@ public final class Addresses {
     public static @Nullable Unprefixed withoutPrefix(GatewayNode node, String address, boolean topic) {
         Matcher prefixed = BROKER_PREFIX.matcher(address);
         return prefixed.matches()
-                        && node.featureLevel() >= FeatureLevel.CONVENTIONS
                         && node.queueSettings(topic ? Names.ofTopic(toName(address)) : toName(address))
                                 .isEmpty()
                 ? new Unprefixed(prefixed.group(2), prefixed.group(1).equals("topic"))

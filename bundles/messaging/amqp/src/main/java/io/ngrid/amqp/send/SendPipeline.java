@@ -4,7 +4,6 @@ import io.ngrid.amqp.destination.Target;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.amqp.transaction.Marks;
 import io.ngrid.amqp.transaction.RoomWait;
 import io.ngrid.amqp.transaction.Step;
 import io.ngrid.amqp.transaction.UncommittedMessages;
@@ -171,7 +170,7 @@ final class SendPipeline {
             AtomicPart part = send.part(node, codecs);
             if (part != null) {
                 parts.add(part);
-                if (send.mark != null && Marks.areSupported(node)) {
+                if (send.mark != null) {
                     marks.add(send.mark);
                 }
             }

@@ -98,19 +98,11 @@ final class CoordinatorLink implements LinkHandler {
         if (hasDeclared && transactions.buffers().parks(link.getSession())) {
             return;
         }
-        transactions.whenIdIsKnown(link, () -> {
-            try {
-                if (!closed) {
-                    Binary id = transactions.nextId(stream);
-                    transactions.declare(id);
-                    declared.add(id);
-                    hasDeclared = true;
-                    answer(delivery, new Declared().setTxnId(id));
-                }
-            } catch (Refusal refusal) {
-                reject(delivery, refusal);
-            }
-        });
+        Binary id = transactions.nextId(stream);
+        transactions.declare(id);
+        declared.add(id);
+        hasDeclared = true;
+        answer(delivery, new Declared().setTxnId(id));
     }
 
     private boolean hasWork() {

@@ -2,8 +2,6 @@ package io.ngrid.amqp.transaction;
 
 import io.ngrid.amqp.link.Client;
 import io.ngrid.spi.Digests;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.Mark;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -32,10 +30,5 @@ public final class Marks {
         UUID stream = Digests.of(new UUID(in.getLong(), in.getLong()) + client.user());
         long sequence = in.getLong();
         return sequence > 0 ? new Mark(stream, sequence) : null;
-    }
-
-    /** Whether the node's cluster can record marks. */
-    public static boolean areSupported(@Nullable GatewayNode node) {
-        return node != null && node.featureLevel() >= FeatureLevel.CLIENT_FAILOVER;
     }
 }

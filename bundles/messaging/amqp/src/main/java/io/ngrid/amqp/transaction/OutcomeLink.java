@@ -44,7 +44,7 @@ public final class OutcomeLink implements LinkHandler {
         OutcomeLink handler = new OutcomeLink();
         var unused = grid.idempotent(node -> {
                     node.catchUp();
-                    return Marks.areSupported(node) ? node.fence(mark) : Mark.Outcome.UNKNOWN;
+                    return node.fence(mark);
                 })
                 .whenComplete((outcome, failure) -> client.loop(link).execute(() -> {
                     if (!handler.closed && client.isOpen()) {

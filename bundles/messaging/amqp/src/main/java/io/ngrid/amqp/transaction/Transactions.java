@@ -8,7 +8,6 @@ import io.ngrid.amqp.link.Refusal;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
@@ -77,19 +76,8 @@ public final class Transactions {
         client.openTransactions(open.size());
     }
 
-    /** Runs a task on the loop once the feature level is known on which {@link #nextId} depends. That is usually immediately. */
-    void whenIdIsKnown(Receiver link, Runnable task) {
-        if (client.dialect() != Dialect.NGRID_JMS || Marks.areSupported(grid.node()) || grid.serving() != null) {
-            task.run();
-        } else {
-            var unused =
-                    grid.call(node -> CompletableFuture.completedFuture(true)).thenRunAsync(task, client.loop(link));
-        }
-    }
-
-    /** A shorter ID tells NGrid's factory that the cluster does not record the outcome. */
     Binary nextId(TransactionIds.Stream stream) {
-        return client.dialect() == Dialect.NGRID_JMS && Marks.areSupported(grid.node())
+        return client.dialect() == Dialect.NGRID_JMS
                 ? stream.next()
                 : new Binary(ByteBuffer.allocate(Long.BYTES).putLong(++lastId).array());
     }

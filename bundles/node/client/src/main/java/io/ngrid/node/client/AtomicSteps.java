@@ -18,7 +18,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Mark;
 import io.ngrid.spi.gateway.StepResult;
 import java.util.ArrayList;
@@ -37,7 +36,6 @@ public final class AtomicSteps {
     private final GridClient client;
     private final long timeoutNanos;
     private final boolean traced;
-    private volatile @Nullable Prerequisite levelRead;
 
     public AtomicSteps(GridClient client, long timeoutNanos) {
         this(client, timeoutNanos, true);
@@ -65,12 +63,6 @@ public final class AtomicSteps {
         if (!provisional.isEmpty()) {
             split = split(provisional.resolve());
         }
-        int level = client.level();
-        if (level == GridClient.UNKNOWN && needsKnownLevel(split.action(), parts.size())) {
-            ClusterCalls.readIndex(client, timeoutNanos);
-            level = Math.max(FeatureLevel.FIRST, client.level());
-        }
-        checkLevel(split.action(), parts.size(), level);
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
@@ -122,14 +114,13 @@ public final class AtomicSteps {
             return result;
         };
         Operation<GridClient.WriteResult, AtomicResult> operation =
-                operation(step, bytes, parts.size(), null, trace == null ? mapping : trace.endingBefore(mapping));
+                operation(step, bytes, null, trace == null ? mapping : trace.endingBefore(mapping));
         var unused = operation.whenComplete((result, error) -> {
             if (error instanceof RuntimeException failure) {
                 StepOutcomes.failed(parts, failure);
             }
         });
-        boolean needsLevel = !provisional.isEmpty() || needsKnownLevel(split.action(), parts.size());
-        return start(operation, split.names, provisional::prepare, needsLevel);
+        return start(operation, split.names, provisional::prepare);
     }
 
     /**
@@ -145,24 +136,14 @@ public final class AtomicSteps {
         SplitParts split = prepare(parts);
         CompositeAction.Atomically unmarked = split.action();
         List<Action> steps = new ArrayList<>(unmarked.steps());
-        if (client.level() >= FeatureLevel.CONVENTIONS) {
-            steps.replaceAll(this::redirectedIfDeadLetter);
-        }
-        if (client.level() >= FeatureLevel.CLIENT_FAILOVER) {
-            codecs.forEach((queue, codec) -> steps.add(new CompositeAction.CheckCodec(queue, codec)));
-        }
+        steps.replaceAll(this::redirectedIfDeadLetter);
+        codecs.forEach((queue, codec) -> steps.add(new CompositeAction.CheckCodec(queue, codec)));
         marks.forEach(mark -> steps.add(new CompositeAction.RecordMark(mark)));
         CompositeAction.Atomically step = new CompositeAction.Atomically(unmarked.conditions(), steps);
         return start(
-                operation(
-                        () -> step,
-                        step.bytes(),
-                        parts.size(),
-                        turn,
-                        response -> StepResults.of(step, response, client.state())),
+                operation(() -> step, step.bytes(), turn, response -> StepResults.of(step, response, client.state())),
                 split.names,
-                List::of,
-                needsKnownLevel(step, parts.size()));
+                List::of);
     }
 
     /** Only gateways may add to a dead-letter queue [Q49]. */
@@ -179,7 +160,6 @@ public final class AtomicSteps {
     private <T> Operation<GridClient.WriteResult, T> operation(
             Supplier<CompositeAction.Atomically> finalStep,
             long bytes,
-            int parts,
             @Nullable CompletableFuture<GridClient.WriteResult> turn,
             Function<GridClient.WriteResult, T> mapping) {
         return new Operation<>(
@@ -188,11 +168,6 @@ public final class AtomicSteps {
                 timeoutNanos,
                 remaining -> {
                     CompositeAction.Atomically step = finalStep.get();
-                    int level = client.level();
-                    checkLevel(
-                            step,
-                            parts,
-                            level == GridClient.UNKNOWN && needsKnownLevel(step, parts) ? FeatureLevel.FIRST : level);
                     return turn == null ? client.write(step, remaining) : client.writeInTurn(step, turn, remaining);
                 },
                 mapping,
@@ -202,26 +177,11 @@ public final class AtomicSteps {
     private <T> CompletableFuture<T> start(
             Operation<GridClient.WriteResult, T> operation,
             List<String> names,
-            Supplier<List<Prerequisite>> creations,
-            boolean needsLevel) {
+            Supplier<List<Prerequisite>> creations) {
         if (operation.admit()) {
-            List<Prerequisite> prerequisites = new ArrayList<>(creations.get());
-            if (needsLevel && client.level() == GridClient.UNKNOWN) {
-                prerequisites.add(knownLevel());
-            }
-            client.order().send(client, operation, names, prerequisites, null);
+            client.order().send(client, operation, names, creations.get(), null);
         }
         return operation;
-    }
-
-    /** Steps share a pending read, unless their threads race. */
-    private Prerequisite knownLevel() {
-        Prerequisite read = levelRead;
-        if (read == null || read.isDone()) {
-            read = Prerequisite.knownLevel(client, timeoutNanos);
-            levelRead = read;
-        }
-        return read;
     }
 
     private SplitParts prepare(List<? extends AtomicPart> parts) {
@@ -239,39 +199,6 @@ public final class AtomicSteps {
         split.rejectRepeatedKeys();
         split.addUnmatched(client.selectors());
         return split;
-    }
-
-    /** An older leader would accept a priority as a part of the payload. */
-    private static boolean needsKnownLevel(CompositeAction.Atomically step, int parts) {
-        return parts > CompositeAction.Atomically.SMALL_STEP || step.level() >= FeatureLevel.PRIORITIES;
-    }
-
-    private void checkLevel(CompositeAction.Atomically step, int parts, int level) {
-        boolean large = parts > CompositeAction.Atomically.SMALL_STEP;
-        int needed = step.level();
-        // If the level is unknown, the write itself reports why there is no cluster.
-        Failures.requireLevel(client, level, "atomic steps");
-        if (step.steps().isEmpty()) {
-            Failures.requireLevel(
-                    client, level, FeatureLevel.EXPECTING_STEPS, "atomic steps that have only expectations");
-        }
-        if (needed >= FeatureLevel.COORDINATION) {
-            Failures.requireLevel(client, level, needed, "counters");
-        }
-        if (large) {
-            Failures.requireLevel(
-                    client,
-                    level,
-                    FeatureLevel.LARGE_STEPS,
-                    "atomic steps of more than " + CompositeAction.Atomically.SMALL_STEP + " parts");
-        }
-        Failures.requireLevel(
-                client,
-                level,
-                needed,
-                needed >= FeatureLevel.PRIORITIES
-                        ? OptionActions.PRIORITIES
-                        : "offer options, expiries and locks in atomic steps");
     }
 
     /** The parts, split into conditions and steps, with the original position of each. */

@@ -32,8 +32,8 @@ final class ByKeyLevel<T> {
             return new ByKeyLevel<>(List.of(), known);
         }
         List<Supplier<T>> byLevel = new ArrayList<>();
-        T any = factory.apply(FeatureLevel.LATEST);
-        for (int older = FeatureLevel.FIRST; older < FeatureLevel.LATEST; older++) {
+        T any = factory.apply(FeatureLevel.KEYS);
+        for (int older = 0; older < FeatureLevel.KEYS; older++) {
             byLevel.add(deferFailure(factory, older));
         }
         byLevel.add(() -> any);

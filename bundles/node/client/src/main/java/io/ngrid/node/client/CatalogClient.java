@@ -42,7 +42,6 @@ public final class CatalogClient {
 
     /** See {@link io.ngrid.api.NGridNode#deleteTopic}. */
     public void deleteTopic(String name, boolean force) {
-        Failures.requireLevel(client, client.level(), FeatureLevel.TOPICS, "topics");
         define(new CatalogAction.DeleteQueue(Names.ofTopic(name), "", force));
     }
 
@@ -128,7 +127,6 @@ public final class CatalogClient {
 
     /** Proposes a definition or deletion, and waits for its result. */
     public void define(Action action) {
-        Failures.requireLevel(client, client.level(), action.level(), "this operation");
         client.selectors().check(action);
         GridClient.WriteResult response = ClusterCalls.write(client, withRecordedClasses(action), timeoutNanos);
         if (!(response.result() instanceof Result.MapCreated)) {
@@ -171,7 +169,6 @@ public final class CatalogClient {
 
     /** Lists the leased elements of a queue and their holders, limited to those whose leases expire first. */
     public List<HeldElement> held(String queue) {
-        Failures.requireLevel(client, client.level(), "deliveries");
         GridClient.ReadResult read = ClusterCalls.read(client, new Query.Deliveries(queue), timeoutNanos);
         return Failures.expect(Answer.Deliveries.class, read).leases().stream()
                 .map(lease -> new HeldElement(
@@ -184,9 +181,6 @@ public final class CatalogClient {
 
     /** See {@link io.ngrid.spi.view.NodeView#stackTrace}. */
     public String stackTrace(String queue, long sequence) {
-        if (client.level() < FeatureLevel.STACK_TRACES) {
-            return "";
-        }
         GridClient.ReadResult read = ClusterCalls.read(client, new Query.StackTrace(queue, sequence), timeoutNanos);
         byte[] trace = Failures.expect(Answer.Value.class, read).value();
         return trace == null ? "" : new String(trace, StandardCharsets.UTF_8);
@@ -203,7 +197,6 @@ public final class CatalogClient {
             throw new IllegalArgumentException(
                     "a token floor of " + floor + " is not allowed: 0 to " + LockAction.MAX_TOKEN_FLOOR);
         }
-        Failures.requireLevel(client, client.level(), FeatureLevel.LOCKS, "locks");
         return Failures.expect(
                         Result.Count.class, ClusterCalls.write(client, new LockAction.RaiseTokens(floor), timeoutNanos))
                 .value();

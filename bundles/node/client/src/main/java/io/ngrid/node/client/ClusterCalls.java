@@ -14,7 +14,6 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.LoopThread;
 import io.ngrid.spi.callback.OutOfMemory;
@@ -75,25 +74,9 @@ public final class ClusterCalls {
         return creation.keyLevel();
     }
 
-    /** The feature level at which elements and values are encoded. Blocks until this node has a cluster. */
+    /** The feature level at which elements and values are encoded. */
     public int level() {
-        if (client.level() == GridClient.UNKNOWN) {
-            read(sizeQuery);
-        }
-        return currentLevel();
-    }
-
-    /** Like {@link #level}, but interruptible. */
-    public int levelInterruptibly() throws InterruptedException {
-        if (client.level() == GridClient.UNKNOWN) {
-            awaitInterruptibly(blocking(client, 0, timeoutNanos, remaining -> client.read(sizeQuery, remaining)), 0);
-        }
-        return currentLevel();
-    }
-
-    /** Like {@link #level}, but never blocks, for asynchronous calls. */
-    public int currentLevel() {
-        return Math.max(FeatureLevel.FIRST, client.level());
+        return client.level();
     }
 
     /** The value of {@code operation.timeout}. */
@@ -106,23 +89,14 @@ public final class ClusterCalls {
         return start(writeOperation(client, action, timeoutNanos, mapping, callbacks));
     }
 
-    /**
-     * A write that needs its action's feature level, and may wait like {@link #writeWaiting}. The level is checked again when it is sent,
-     * because this node may not know it yet, and an older leader may not detect what it lacks.
-     *
-     * @param feature names the call in the error
-     */
+    /** An asynchronous write that may wait like {@link #writeWaiting}. */
     public <T extends @Nullable Object> Operation<WriteResult, T> writeAsync(
-            Action action, String feature, long waitNanos, Function<WriteResult, T> mapping) {
-        Failures.requireLevel(client, client.level(), action.level(), feature);
+            Action action, long waitNanos, Function<WriteResult, T> mapping) {
         return start(new Operation<>(
                 client,
                 action.bytes(),
                 timeoutNanos,
-                remaining -> {
-                    Failures.requireLevel(client, currentLevel(), action.level(), feature);
-                    return sendWaiting(action, waitNanos, remaining);
-                },
+                remaining -> sendWaiting(action, waitNanos, remaining),
                 mapping,
                 callbacks));
     }
@@ -247,16 +221,13 @@ public final class ClusterCalls {
         return start(writeOperation(client, action, timeoutNanos, mapping, null));
     }
 
-    /** A read that needs a feature level, and completes like {@link #writeInternal}. */
-    public CompletableFuture<ReadResult> readInternal(Query query, int level, String feature) {
+    /** A read that completes like {@link #writeInternal}. */
+    public CompletableFuture<ReadResult> readInternal(Query query) {
         return start(new Operation<ReadResult, ReadResult>(
                 client,
                 query.bytes(),
                 timeoutNanos,
-                remaining -> {
-                    Failures.requireLevel(client, client.level(), level, feature);
-                    return client.read(query, remaining);
-                },
+                remaining -> client.read(query, remaining),
                 Function.identity(),
                 null));
     }

@@ -17,7 +17,6 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,25 +95,6 @@ public final class Failures {
     }
 
     /** Rejects a delivery feature that older nodes of the cluster do not support [Q21]. */
-    public static void requireLevel(GridClient client, int level, String feature) {
-        requireLevel(client, level, FeatureLevel.DELIVERIES, feature);
-    }
-
-    /**
-     * Rejects a feature that needs a higher feature level. Passes while the level is unknown: the call then waits for a
-     * leader first.
-     */
-    public static void requireLevel(GridClient client, int level, int needed, String feature) {
-        if (level != GridClient.UNKNOWN && level < needed) {
-            String olderNodes = client.olderNodes();
-            throw new NotExecutedException("not executed: the cluster is at feature level " + level + ", which lacks "
-                    + feature + ": "
-                    + (olderNodes.isEmpty()
-                            ? "all nodes are upgraded; wait until that has settled (upgrade.settle), or use ngrid:level-raise"
-                            : olderNodes));
-        }
-    }
-
     public static StaleDeliveryException staleDelivery(DeliveryRef id) {
         return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
                 + " is no longer valid: its lease has expired, it was already settled, or the queue was cleared or deleted; extend the"

@@ -11,6 +11,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * been sent.
  */
 public interface GridClient {
-    /** Stands for a feature level that is not known yet. */
+    /** Stands for the level of a map's keys while it is not known. */
     int UNKNOWN = -1;
 
     /** A receive ends with the element that reaches this size. The state does not know sizes, so the proxy releases the others. */
@@ -131,7 +132,7 @@ public interface GridClient {
 
     /**
      * Asks the leader how far this node must catch up. A state that has applied {@link ReadResult#index} contains every write that was acknowledged
-     * before this call. The response also makes the {@link #level} known. The result's answer has no meaning.
+     * before this call. The result's answer has no meaning.
      */
     default CompletableFuture<ReadResult> readIndex(long timeoutNanos) {
         // Every read reports the index, and leaders of all releases understand this one. No queue has an empty name.
@@ -189,16 +190,10 @@ public interface GridClient {
     }
 
     /**
-     * The feature level that this node has applied, or {@link #UNKNOWN} while it has no cluster. Every node can read
-     * data written for this level [U1].
+     * The feature level for which calls are built: the one that this node has applied, but at least {@link FeatureLevel#OLDEST_SERVED}, below
+     * which no call is sent [U2]. Every node can read data written for this level [U1].
      */
     int level();
-
-    /**
-     * A sentence naming the nodes that keep the cluster below the highest level that this node supports; empty if there
-     * are none.
-     */
-    String olderNodes();
 
     /** Announces an asynchronous call that is sent only later, and may be a write. */
     default void deferred(CompletableFuture<?> call) {}

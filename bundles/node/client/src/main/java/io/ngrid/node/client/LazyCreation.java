@@ -8,7 +8,6 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.OutOfMemory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -170,11 +169,10 @@ final class LazyCreation {
      * @param last the previous attempt, if it has lost a race or met other settings
      */
     private void propose(Action requested, @Nullable Conflict last) {
-        if (last == null && create.level() < FeatureLevel.DELIVERIES && classes.lookup.localSettings() == null) {
-            write(requested); // it has no value that an existing object would adopt
+        if (last == null && !Opening.hasOptionalValues(create) && classes.lookup.localSettings() == null) {
+            write(requested);
             return;
         }
-        // Any read also makes this node learn the feature level, which determines what may be sent.
         whenComplete(client.read(classes.lookup.settingsQuery(), timeoutNanos), (read, error) -> {
             if (error != null) {
                 onResult(null, error);
@@ -223,7 +221,7 @@ final class LazyCreation {
         } else if (response.result() instanceof Result.Failed failed) {
             end(() -> Failures.creationRejected(create, failed));
         } else {
-            reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
+            reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : 0;
             client.selectors().executed(create);
             declare();
         }

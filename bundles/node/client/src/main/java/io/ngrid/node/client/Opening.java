@@ -25,6 +25,12 @@ final class Opening {
                 new MapSettings(map.name(), map.keyCodec(), map.keyClasses(), map.valueCodec(), map.valueClasses()));
     }
 
+    /** Whether a creation has a value that an existing object would adopt. */
+    static boolean hasOptionalValues(Action creation) {
+        QueueSettings own = creation instanceof CatalogAction.CreateQueue queue ? queue.settings() : null;
+        return !of(creation, own).equals(creation);
+    }
+
     static QueueSettings of(QueueSettings own, QueueSettings existing) {
         return new QueueSettings(
                 own.name(),

@@ -24,10 +24,6 @@ import java.util.stream.Collectors;
 
 /** Converts the API's options to actions. */
 public final class OptionActions {
-    /** Names the options of {@link io.ngrid.spi.FeatureLevel#PRIORITIES} in the error of a lower level. */
-    public static final String PRIORITIES =
-            "priorities, a time to live per element, attachments and omitted duplicates";
-
     /** Every publication needs the digests of the same few selectors, which can be long. */
     private static final Map<String, UUID> SELECTORS = Collections.synchronizedMap(new WeakHashMap<>());
 

@@ -1,7 +1,5 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.NotExecutedException;
-import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.Waiters;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,21 +13,6 @@ final class Prerequisite {
 
     Prerequisite(CallOrder order) {
         this.order = order;
-    }
-
-    /** Starts a read, whose response tells this node the cluster's feature level. */
-    static Prerequisite knownLevel(GridClient client, long timeoutNanos) {
-        Prerequisite level = new Prerequisite(client.order());
-        var unused = client.readIndex(timeoutNanos).whenComplete((answer, error) -> {
-            OutOfMemory.retry(() -> level.complete(error == null ? null : () -> notRead(error)));
-        });
-        return level;
-    }
-
-    private static RuntimeException notRead(Throwable error) {
-        return error instanceof NotExecutedException cause
-                ? cause
-                : new NotExecutedException("not executed: this node could not read the cluster's feature level", error);
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The parts of a step or schedule that were created without a cluster. Before such a part is used, its queue or map must be created, which checks
- * the class lists, and its bytes must be replaced by those for the cluster's feature level. A part is a plain value that any node of the process
+ * the class lists, and its keys must be replaced by those for the level of their map. A part is a plain value that any node of the process
  * accepts, so it is recognized by the identity of its byte arrays.
  */
 public final class ProvisionalParts {
@@ -90,14 +90,11 @@ public final class ProvisionalParts {
 
     /** Creates the queues and maps, and returns the final parts. Blocks unless {@link #isEmpty}. */
     public List<? extends AtomicPart> resolve() {
-        for (ClusterCalls handle : handles.values()) {
-            handle.ensureCreated();
-            var unused = handle.level();
-        }
+        handles.values().forEach(ClusterCalls::ensureCreated);
         return resolved();
     }
 
-    /** The final parts. Requires that the creations have succeeded, and that the node knows the feature level. */
+    /** The final parts. Requires that the creations have succeeded. */
     List<? extends AtomicPart> resolved() {
         return isEmpty()
                 ? parts
@@ -107,9 +104,9 @@ public final class ProvisionalParts {
     private byte[] resolved(byte[] bytes) {
         Origin origin = ORIGINS.get(bytes);
         ClusterCalls handle = origin == null ? null : handles.get(origin.target());
-        return origin == null || handle == null
+        return origin == null || handle == null || !origin.isKey()
                 ? bytes
-                : origin.forms().at(origin.isKey() ? handle.createdKeyLevel() : handle.currentLevel());
+                : origin.forms().at(handle.createdKeyLevel());
     }
 
     private static AtomicPart mapBytes(AtomicPart part, UnaryOperator<byte[]> map) {

@@ -10,7 +10,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ final class TraceHeaders {
      * @param level the cluster's feature level, or {@link GridClient#UNKNOWN}
      */
     static Action add(Action action, Map<String, Map<String, String>> headers, int level, @Nullable GridState state) {
-        if (level < FeatureLevel.OFFER_OPTIONS) { // an older node would pass the envelope to the codec
+        if (level < ReplayLevels.OFFER_OPTIONS) { // an older node would pass the envelope to the codec
             return action;
         }
         int most = headers.values().stream().mapToInt(Map::size).max().orElse(0);

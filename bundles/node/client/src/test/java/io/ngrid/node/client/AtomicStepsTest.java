@@ -15,7 +15,7 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +34,7 @@ class AtomicStepsTest {
 
     @BeforeEach
     void raise() {
-        grid.raiseLevel(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(ReplayLevels.DELIVERIES);
     }
 
     @AfterEach
@@ -77,14 +77,14 @@ class AtomicStepsTest {
                 totals.expecting("k", totals.getVersioned("k").version()));
         Action unchecked = new CompositeAction.Atomically(
                 List.of(new CompositeAction.Condition("totals", new byte[1], 0)), List.of());
-        grid.raiseLevel(FeatureLevel.EXPECTING_STEPS - 1);
+        grid.raiseLevel(ReplayLevels.EXPECTING_STEPS - 1);
         assertThatThrownBy(() -> steps.run(null, unchanged))
                 .hasMessageContaining("lacks atomic steps that have only expectations");
         assertThat(grid.client.write(unchecked, grid.timeoutNanos).join().result())
                 .as("the result of older releases")
                 .isEqualTo(new Result.Failed(Result.Reason.BAD_COMMAND, "an atomic step without actions"));
 
-        grid.raiseLevel(FeatureLevel.EXPECTING_STEPS);
+        grid.raiseLevel(ReplayLevels.EXPECTING_STEPS);
 
         assertThat(steps.run(null, unchanged)).isEqualTo(AtomicResult.DONE);
         totals.put("k", "2");

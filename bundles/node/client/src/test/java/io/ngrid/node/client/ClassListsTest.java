@@ -17,6 +17,7 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +99,7 @@ class ClassListsTest {
     }
 
     static IntStream levels() {
-        return IntStream.rangeClosed(FeatureLevel.FIRST, FeatureLevel.LATEST);
+        return IntStream.rangeClosed(ReplayLevels.FIRST, FeatureLevel.LATEST);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ class TraceHeadersTest {
     @Test
     void addsNoHeadersUnlessTheClusterIsKnownToHaveThem() {
         assertThat(added(0, PARENT, GridClient.UNKNOWN)).isEmpty();
-        assertThat(added(0, PARENT, FeatureLevel.OFFER_OPTIONS - 1)).isEmpty();
-        assertThat(added(0, PARENT, FeatureLevel.OFFER_OPTIONS)).isEqualTo(PARENT);
+        assertThat(added(0, PARENT, ReplayLevels.OFFER_OPTIONS - 1)).isEmpty();
+        assertThat(added(0, PARENT, ReplayLevels.OFFER_OPTIONS)).isEqualTo(PARENT);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +87,7 @@ public sealed interface Action
         return opcode().batchable;
     }
 
-    /** Whether this action may be the only step of a batch, from {@link FeatureLevel#SHARED_WRITES} even if it is not batchable. */
+    /** Whether this action may be the only step of a batch, from {@link ReplayLevels#SHARED_WRITES} even if it is not batchable. */
     default boolean isShareable() {
         return switch (opcode()) {
             case ATOMICALLY, IDEMPOTENT, OFFER_EACH, PUT_ALL, PUT_WITH_TTL, PUT_WITH_EXPIRY -> true;

@@ -4,7 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.ActionCodec.Opcode;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Settings;
 import java.util.List;
@@ -395,9 +395,9 @@ public sealed interface CatalogAction extends Action {
         int level = Settings.QUEUE.level(settings);
         // Released logs can hold such a queue with a setting of level 11 at level 10, and must be applied as before
         // [U1].
-        return level < FeatureLevel.QUEUE_OPTIONS
+        return level < ReplayLevels.QUEUE_OPTIONS
                         && (Names.isTopic(settings.name()) || Names.isTemporary(settings.name()))
-                ? FeatureLevel.TOPICS
+                ? ReplayLevels.TOPICS
                 : level;
     }
 

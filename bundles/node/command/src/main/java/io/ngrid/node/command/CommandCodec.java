@@ -1,6 +1,6 @@
 package io.ngrid.node.command;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -109,23 +109,23 @@ public final class CommandCodec {
         Command command = decode(payload);
         if (command instanceof Command.Execute execute) {
             check(execute.action(), level);
-        } else if (command instanceof Command.Batch && level < FeatureLevel.BATCHES) {
+        } else if (command instanceof Command.Batch && level < ReplayLevels.BATCHES) {
             throw new IllegalArgumentException(
-                    "a batch needs feature level " + FeatureLevel.BATCHES + ", the cluster has " + level);
-        } else if (isShared(payload) && level < FeatureLevel.SHARED_BATCHES) {
+                    "a batch needs feature level " + ReplayLevels.BATCHES + ", the cluster has " + level);
+        } else if (isShared(payload) && level < ReplayLevels.SHARED_BATCHES) {
             throw new IllegalArgumentException(
-                    "a shared batch needs feature level " + FeatureLevel.SHARED_BATCHES + ", the cluster has " + level);
+                    "a shared batch needs feature level " + ReplayLevels.SHARED_BATCHES + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch
                 && batch.isExclusive()
-                && level < FeatureLevel.SHARED_WRITES) {
+                && level < ReplayLevels.SHARED_WRITES) {
             throw new IllegalArgumentException("this action cannot be batched below feature level "
-                    + FeatureLevel.SHARED_WRITES + ", the cluster has " + level);
-        } else if (command instanceof Command.MarkDamaged && level < FeatureLevel.DAMAGED_ELEMENTS) {
-            throw new IllegalArgumentException("damaged elements need feature level " + FeatureLevel.DAMAGED_ELEMENTS
+                    + ReplayLevels.SHARED_WRITES + ", the cluster has " + level);
+        } else if (command instanceof Command.MarkDamaged && level < ReplayLevels.DAMAGED_ELEMENTS) {
+            throw new IllegalArgumentException("damaged elements need feature level " + ReplayLevels.DAMAGED_ELEMENTS
                     + ", the cluster has " + level);
-        } else if (command instanceof Command.DropElements && level < FeatureLevel.TOPICS) {
+        } else if (command instanceof Command.DropElements && level < ReplayLevels.TOPICS) {
             throw new IllegalArgumentException(
-                    "temporary queues need feature level " + FeatureLevel.TOPICS + ", the cluster has " + level);
+                    "temporary queues need feature level " + ReplayLevels.TOPICS + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch) {
             for (Command.Step step : batch.steps()) {
                 if (step instanceof Command.Single single) {

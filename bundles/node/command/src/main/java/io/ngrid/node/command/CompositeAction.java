@@ -1,7 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Mark;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -61,7 +61,7 @@ public sealed interface CompositeAction extends Action {
      *     unconditional {@link MapAction.Put} and {@link MapAction.Remove}
      */
     record Atomically(List<Condition> conditions, List<Action> steps) implements CompositeAction {
-        /** The number of parts that a client may send below {@link FeatureLevel#LARGE_STEPS}. */
+        /** The number of parts that a client may send below {@link ReplayLevels#LARGE_STEPS}. */
         public static final int SMALL_STEP = 1_000;
 
         @Override
@@ -97,7 +97,7 @@ public sealed interface CompositeAction extends Action {
         @Override
         public int level() {
             int own =
-                    Math.max(conditions.size(), steps.size()) > SMALL_STEP ? FeatureLevel.LARGE_STEPS : opcode().level;
+                    Math.max(conditions.size(), steps.size()) > SMALL_STEP ? ReplayLevels.LARGE_STEPS : opcode().level;
             return steps.stream().mapToInt(Action::level).reduce(own, Math::max);
         }
 

@@ -2,7 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.node.command.Footprint.Kind;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         default int level() {
-            return forClient() ? FeatureLevel.CLIENT_FAILOVER : opcode().level;
+            return forClient() ? ReplayLevels.CLIENT_FAILOVER : opcode().level;
         }
 
         /** The last field of the encoding. */

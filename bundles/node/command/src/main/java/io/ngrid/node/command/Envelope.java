@@ -1,7 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.api.OfferOptions;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -175,7 +175,7 @@ public record Envelope(
 
     /** Whether a body may have a priority or its own time to live. Cheaper than parsing it. */
     static boolean announcesPriorityOrTtl(Slice body) {
-        return level(body) >= FeatureLevel.PRIORITIES
+        return level(body) >= ReplayLevels.PRIORITIES
                 && (body.data()[body.from() + MAGIC.length] & (HAS_PRIORITY | HAS_TTL)) != 0;
     }
 
@@ -195,7 +195,7 @@ public record Envelope(
     static int level(Slice body) {
         boolean extended =
                 hasMagic(body) && body.length() > MAGIC.length && body.data()[body.from() + MAGIC.length] > HAS_KEY;
-        return extended ? FeatureLevel.PRIORITIES : FeatureLevel.FIRST;
+        return extended ? ReplayLevels.PRIORITIES : ReplayLevels.FIRST;
     }
 
     /** The payload of a body; the same array if it is not wrapped. */

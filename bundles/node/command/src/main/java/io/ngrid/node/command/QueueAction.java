@@ -2,7 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.node.command.Footprint.Kind;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -268,7 +268,7 @@ public sealed interface QueueAction extends Action {
         @Override
         public int level() {
             return duplicateOmitted || !unmatched.isEmpty()
-                    ? FeatureLevel.TOPICS
+                    ? ReplayLevels.TOPICS
                     : Math.max(opcode().level, Envelope.level(element));
         }
 

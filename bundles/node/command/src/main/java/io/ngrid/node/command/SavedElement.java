@@ -1,7 +1,7 @@
 package io.ngrid.node.command;
 
 import io.ngrid.api.Names;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,9 +99,9 @@ public record SavedElement(
     /** The feature level that restoring it requires, apart from that of the action. */
     int level() {
         if (!stackTrace().isEmpty()) {
-            return FeatureLevel.STACK_TRACES;
+            return ReplayLevels.STACK_TRACES;
         }
-        return lastError.isEmpty() ? Envelope.level(Slice.of(body)) : FeatureLevel.DIAGNOSIS;
+        return lastError.isEmpty() ? Envelope.level(Slice.of(body)) : ReplayLevels.DIAGNOSIS;
     }
 
     /** An element as a plain offer would add it. */

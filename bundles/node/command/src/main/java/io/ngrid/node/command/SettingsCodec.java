@@ -6,8 +6,8 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Setting;
@@ -35,7 +35,7 @@ public final class SettingsCodec {
     }
 
     static boolean isExtended(MapSettings settings) {
-        return Settings.MAP.level(settings) > FeatureLevel.FIRST;
+        return Settings.MAP.level(settings) > ReplayLevels.FIRST;
     }
 
     /** Writes the extended format only if {@link #isExtended(QueueSettings)}. */

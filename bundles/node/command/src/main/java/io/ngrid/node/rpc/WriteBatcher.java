@@ -2,7 +2,6 @@ package io.ngrid.node.rpc;
 
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.message.ClientRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 
 /**
  * Combines the consecutive writes of one event loop iteration into one request, which the leader appends as one entry.
@@ -23,21 +21,14 @@ public final class WriteBatcher {
 
     private final long maxBytes;
     private final long maxSharedBytes;
-    private final IntPredicate hasLevel;
     private final Consumer<Request> out;
     private final List<Request.Write> buffered = new ArrayList<>();
     private final Set<ByteBuffer> putKeys = new HashSet<>();
     private long bytes;
 
-    /**
-     * Creates an empty batcher.
-     *
-     * @param hasLevel whether the cluster has reached a feature level
-     */
-    public WriteBatcher(SizeLimits limits, IntPredicate hasLevel, Consumer<Request> out) {
+    public WriteBatcher(SizeLimits limits, Consumer<Request> out) {
         this.maxBytes = limits.batchBytes();
         this.maxSharedBytes = limits.sharedBytes();
-        this.hasLevel = hasLevel;
         this.out = out;
     }
 
@@ -51,8 +42,7 @@ public final class WriteBatcher {
         if (request instanceof Request.Write write
                 && !write.resent()
                 && write.wake() == 0
-                && write.action().isBatchable()
-                && hasLevel.test(FeatureLevel.BATCHES)) {
+                && write.action().isBatchable()) {
             long size = Request.Write.sizeOf(write.action());
             if (bytes + size > batchBytes || !fits(write, size)) {
                 flush();
@@ -77,8 +67,7 @@ public final class WriteBatcher {
                 && write.wake() == 0
                 && write.action().isShareable()
                 && write.action().bytes() >= ClientRequest.LARGE_BYTES
-                && Request.Write.sizeOf(write.action()) <= maxSharedBytes
-                && hasLevel.test(FeatureLevel.SHARED_WRITES);
+                && Request.Write.sizeOf(write.action()) <= maxSharedBytes;
     }
 
     /**
@@ -101,9 +90,7 @@ public final class WriteBatcher {
             int minBytes = buffered.get(0).action() instanceof QueueAction.Offer
                     ? MIN_SHARED_OFFER_BYTES
                     : ClientRequest.LARGE_BYTES;
-            boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= minBytes
-                    && bytes <= maxSharedBytes
-                    && hasLevel.test(FeatureLevel.SHARED_BATCHES);
+            boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= minBytes && bytes <= maxSharedBytes;
             Request next = buffered.size() == 1 && !shared ? buffered.get(0) : Request.Batch.of(buffered, shared);
             discard();
             out.accept(next);

@@ -10,6 +10,7 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.ClientRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ class WriteBatcherTest {
         assertThat(CommandCodec.isShared(payload)).isTrue();
         assertThat(((Command.Batch) CommandCodec.decode(payload, level)).isExclusive())
                 .isTrue();
-        assertThatThrownBy(() -> CommandCodec.decode(payload, FeatureLevel.SHARED_WRITES - 1))
+        assertThatThrownBy(() -> CommandCodec.decode(payload, ReplayLevels.SHARED_WRITES - 1))
                 .hasMessageContaining("cannot be batched");
 
         Command two = new Command.Batch(SESSION, 1, 1, List.of(), List.of(), Command.steps(List.of(step, step)));
@@ -116,7 +117,7 @@ class WriteBatcherTest {
 
     @Test
     void largeBatchKeepsItsEncodingForOlderNodes() {
-        level = FeatureLevel.SHARED_BATCHES - 1;
+        level = ReplayLevels.SHARED_BATCHES - 1;
         send(offer("a", ClientRequest.LARGE_BYTES));
         send(offer("a", 1));
         batches.flush();
@@ -154,7 +155,7 @@ class WriteBatcherTest {
 
     @Test
     void doesNotBatchBelowFeatureLevel() {
-        level = FeatureLevel.BATCHES - 1;
+        level = ReplayLevels.BATCHES - 1;
         send(offer("a", 1));
         send(offer("a", 1));
         assertThat(sizes()).containsExactly(1, 1);

@@ -46,7 +46,7 @@ public final class ClusterBootstrap {
                 + old.hash() + " "
                 + old.locks().lastToken() + " "
                 + old.queues().values().map(QueueState::totalSize).mkString(" ");
-        int level = Math.max(old.level(), FeatureLevel.CONTINUED_SEQUENCES); // [M11]
+        int level = Math.max(old.level(), FeatureLevel.OLDEST_SERVED); // [U2]
         create(storage, data, node, directory, random, 0, level, new Restore(ClusterId.ofRestore(content), false));
     }
 

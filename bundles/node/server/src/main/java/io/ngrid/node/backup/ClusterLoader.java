@@ -3,18 +3,15 @@ package io.ngrid.node.backup;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.Names;
-import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.DeclarationRecord;
-import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.FailureText;
 import io.ngrid.node.command.LockAction;
-import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
@@ -85,8 +82,6 @@ final class ClusterLoader implements ContentSink {
     private final List<SavedEntry> entries = new ArrayList<>();
     private final List<SavedProducer> producers = new ArrayList<>();
     private final Set<ByteBuffer> keys = new HashSet<>();
-    private final Set<String> lostErrors = new HashSet<>();
-    private final Set<String> lostTraces = new HashSet<>();
     private long repeatedKeys;
     private long bytes;
     private long storedBytes;
@@ -140,9 +135,6 @@ final class ClusterLoader implements ContentSink {
     public void queue(Queue next) {
         QueueSettings saved = next.settings();
         begin(TargetSettings.subject(saved), next.elements());
-        if (Names.isTopic(saved.name()) || saved.deliveries().topic() != null) {
-            requireLevel(FeatureLevel.TOPICS, section + ": topics and subscriptions");
-        }
         // Dead letters alone do not affect the elements of their queue. A merge may have removed all of them.
         if (next.elements() != 0 || (next.deadLetters() <= 0 && allowed == Existing.NOTHING)) {
             requireEmpty(saved.name());
@@ -180,7 +172,7 @@ final class ClusterLoader implements ContentSink {
         if (existing != null) {
             return Objects.requireNonNullElse(existing.origin(), queue);
         }
-        return before.level() < FeatureLevel.DELIVERIES ? queue : DeadLetterNames.origin(queue);
+        return DeadLetterNames.origin(queue);
     }
 
     private QueueState currentQueue() {
@@ -188,18 +180,8 @@ final class ClusterLoader implements ContentSink {
     }
 
     @Override
-    public void element(SavedElement saved) {
-        SavedElement element = before.level() < FeatureLevel.STACK_TRACES ? withoutStackTrace(saved) : saved;
+    public void element(SavedElement element) {
         Envelope envelope = Envelope.of(element.body());
-        if (envelope.priority() != OfferOptions.DEFAULT_PRIORITY || envelope.ttlNanos() != 0) {
-            requireLevel(FeatureLevel.PRIORITIES, section + ": priorities and times to live of elements");
-        }
-        if (envelope.attachment() != null) {
-            requireLevel(FeatureLevel.PRIORITIES, section + ": attachments of elements");
-        }
-        if (envelope.payloadOffset() > 0) {
-            requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": ordering keys and headers");
-        }
         reserve(element.body().length);
         // The trace does not count towards the limit of an element, but it fills the batch and the disk.
         int traceBytes = FailureText.sizeOf(element.stackTrace());
@@ -212,28 +194,7 @@ final class ClusterLoader implements ContentSink {
         if (element.deadLetter() == null && !element.isPlain()) {
             checkTtl(element, envelope.ttlNanos());
         }
-        elements.add(before.level() < FeatureLevel.DIAGNOSIS ? withoutLastError(element) : element);
-    }
-
-    /** The error is only informative, so it is no reason to refuse the element. */
-    private SavedElement withoutLastError(SavedElement element) {
-        if (element.lastError().isEmpty()) {
-            return element;
-        }
-        if (lostErrors.add(section)) {
-            notes.add(section + ": the last errors of its elements were omitted, because they require feature level "
-                    + FeatureLevel.DIAGNOSIS);
-        }
-        return element.withoutLastError();
-    }
-
-    private SavedElement withoutStackTrace(SavedElement element) {
-        if (!element.stackTrace().isEmpty() && lostTraces.add(section)) {
-            notes.add(
-                    section + ": the stack traces of its dead letters were omitted, because they require feature level "
-                            + FeatureLevel.STACK_TRACES);
-        }
-        return element.withoutStackTrace();
+        elements.add(element);
     }
 
     private void checkTtl(SavedElement element, long ownTtl) {
@@ -266,7 +227,6 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void key(SavedKey key) {
-        requireLevel(FeatureLevel.OFFER_OPTIONS, section + ": deduplication keys");
         dedupKeys.add(key);
         if (dedupKeys.size() == queueItems) {
             flush();
@@ -275,15 +235,7 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void lastToken(long token) {
-        requireLevel(FeatureLevel.LOCKS, "the fencing tokens of locks");
         execute(new LockAction.RaiseTokens(token));
-    }
-
-    private void requireLevel(int level, String subject) {
-        if (before.level() < level) {
-            throw new IllegalArgumentException(subject + " need feature level " + level + ", and the cluster is at "
-                    + before.level() + ": see ngrid:level-raise");
-        }
     }
 
     @Override
@@ -420,16 +372,12 @@ final class ClusterLoader implements ContentSink {
             if (dead > 0 && deadLetters != null && allowed == Existing.NOTHING) {
                 requireEmpty(deadLetters);
             }
-            execute(addElements());
+            execute(new RestoreAction.AddElements(name, List.copyOf(elements)));
             count(section, elements.size() - dead);
             count("queue " + deadLetters, dead);
             noteDroppedDeadLetters(dead);
         } else if (!entries.isEmpty()) {
-            RestoreAction.PutEntries put = new RestoreAction.PutEntries(name, List.copyOf(entries));
-            execute(
-                    !marksMaps() && entries.stream().allMatch(entry -> entry.ttlNanos() == RestoreAction.DEFAULT_TTL)
-                            ? put.withoutTtl()
-                            : put);
+            execute(new RestoreAction.PutEntries(name, List.copyOf(entries)));
             count(section, entries.size());
         }
         // Keys follow their elements, so that an interrupted restore suppresses no element that it lacks.
@@ -449,20 +397,6 @@ final class ClusterLoader implements ContentSink {
                     + " = " + max + ". To keep all, raise that limit with ngrid:queue-set, and load them again");
         }
         deadLetterCount += added;
-    }
-
-    /** A cluster at an older feature level can still load everything that its own actions express. */
-    private Action addElements() {
-        if (before.level() < FeatureLevel.FULL_RESTORE) {
-            List<byte[]> bodies = elements.stream().map(SavedElement::body).toList();
-            if (elements.stream().allMatch(SavedElement::isPlain)) {
-                return new QueueAction.Offer(name, bodies);
-            }
-            if (elements.stream().allMatch(element -> NO_REASON.equals(element.deadLetter()))) {
-                return new DeliveryAction.AddDeadLetters(name, bodies, NO_REASON.reason());
-            }
-        }
-        return new RestoreAction.AddElements(name, List.copyOf(elements));
     }
 
     private void count(String subject, long more) {

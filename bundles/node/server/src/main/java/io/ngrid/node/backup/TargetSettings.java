@@ -58,17 +58,11 @@ final class TargetSettings {
             long deadLetters) {
         String subject = subject(saved);
         checkLevel(subject, saved.codec(), level);
-        if (target == null && saved.deliveries().topic() != null && clusterLevel >= FeatureLevel.PROVENANCE) {
+        if (target == null && saved.deliveries().topic() != null) {
             return new CatalogAction.CreateSubscription(saved, provenance);
         }
         if (target == null) {
-            if (provenance != null && level >= FeatureLevel.PROVENANCE) {
-                notes.accept(subject + ": its creator was omitted, because that requires feature level "
-                        + FeatureLevel.PROVENANCE);
-            }
-            return clusterLevel == FeatureLevel.FIRST
-                    ? new CatalogAction.CreateQueue(saved)
-                    : new CatalogAction.DefineQueue(saved, false);
+            return new CatalogAction.DefineQueue(saved, false);
         }
         QueueSettings current = target.settings();
         requireCompatible(subject, "codec", current.codec(), saved.codec());
@@ -97,7 +91,7 @@ final class TargetSettings {
         String subject = "map " + saved.name();
         checkLevel(subject, saved.valueCodec(), map.level());
         checkLevel(subject, saved.keyCodec(), map.level());
-        int keyLevel = target == null ? FeatureLevel.ofKeys(clusterLevel) : target.keyLevel();
+        int keyLevel = target == null ? FeatureLevel.KEYS : target.keyLevel();
         if (!hasSameFormat(saved.keyCodec(), keyLevel, map.keyLevel())) {
             throw new IllegalArgumentException(
                     subject + " would not find its entries: its keys are encoded for feature level "
@@ -105,9 +99,7 @@ final class TargetSettings {
                             + ". Create a new cluster from the backup with bin/ngrid-restore, or copy the entries in a program");
         }
         if (target == null) {
-            return clusterLevel == FeatureLevel.FIRST
-                    ? new CatalogAction.CreateMap(saved)
-                    : new CatalogAction.DefineMap(saved, false);
+            return new CatalogAction.DefineMap(saved, false);
         }
         MapSettings current = target.settings();
         requireCompatible(subject, "codec of its keys", current.keyCodec(), saved.keyCodec());
@@ -175,9 +167,7 @@ final class TargetSettings {
 
     /** Whether a codec is known to write the same bytes for two levels. Kryo's format has changed once, at level 1. */
     private static boolean hasSameFormat(String codec, int level, int other) {
-        return level == other
-                || isPlain(codec)
-                || (codec.equals("kryo") && Math.min(level, other) > FeatureLevel.FIRST);
+        return level == other || isPlain(codec) || (codec.equals("kryo") && Math.min(level, other) > 0);
     }
 
     /** Whether a codec has one format for all levels. */

@@ -13,9 +13,9 @@ import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.election.ElectionOptions;
 import io.ngrid.spi.replication.ReplicationOptions;
 import io.ngrid.spi.storage.ChangeLog;
@@ -151,7 +151,7 @@ public record GroupBootstrap(
         if (!renamed && !givenPeers) {
             return false;
         }
-        boolean admitsLearners = configuration.level() >= FeatureLevel.MEMBERS; // the peers join as learners [M2]
+        boolean admitsLearners = configuration.level() >= ReplayLevels.MEMBERS; // the peers join as learners [M2]
         GridState replayed = isAlone ? replay(log, state, any -> true) : state;
         if (isAlone && replayed.isProvisional()) {
             return true;
@@ -238,7 +238,7 @@ public record GroupBootstrap(
     /** An upgrade must not make stored data expire, so an upgraded cluster counts no downtime by default [T4]. */
     public Timekeeper.Options timeOptions(NGridConfig config, InstantSource wallClock) {
         Configuration formation = state.formation() == null ? applied : state.formation();
-        Duration byDefault = formation.level() < FeatureLevel.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
+        Duration byDefault = formation.level() < ReplayLevels.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
         Duration configured = NodeSettings.DOWNTIME_MAX.in(config);
         return new Timekeeper.Options(wallClock, configured == null ? byDefault : configured);
     }

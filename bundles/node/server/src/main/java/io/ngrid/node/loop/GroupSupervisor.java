@@ -63,6 +63,8 @@ import org.slf4j.LoggerFactory;
  *   open       inactive    open     running    open    ELECTING, FOLLOWER or LEADER, or DEGRADED while the states differ
  * </pre>
  *
+ * <p>The {@link MigrationGate} changes the states of the last two rows to STARTING or REFUSED while the applied feature level is too low.
+ *
  * <p>A removed lifecycle is also open, so it can be suspended. Formation keeps running beside an open group, because it answers nodes
  * that join. It also keeps running in the suspension that loads a large snapshot, and {@link #dropCluster} starts it even on a degraded node.
  *
@@ -77,6 +79,7 @@ final class GroupSupervisor implements GroupHost {
     final NodeLifecycle lifecycle = new NodeLifecycle();
     final FormationDriver formation;
     final RestoreGate restore;
+    final MigrationGate migration;
     final Suspension suspension;
     final RefillPolicy refillPolicy;
 
@@ -101,6 +104,7 @@ final class GroupSupervisor implements GroupHost {
         memory = new MemoryRecovery(node);
         formation = new FormationDriver(config, node, this::adopt, this::foundRestore, this::discardRestore);
         restore = new RestoreGate(node);
+        migration = new MigrationGate(node);
         suspension = new Suspension(config.nodeId());
         refillPolicy = new RefillPolicy(node.now());
     }
@@ -112,7 +116,7 @@ final class GroupSupervisor implements GroupHost {
         if (awaitsRestore()) {
             return node.group() != null || restore.refusal().isEmpty() ? NodeState.FORMING : NodeState.REFUSED;
         }
-        return lifecycle.state(config.nodeId(), formation, node.group());
+        return migration.state(lifecycle.state(config.nodeId(), formation, node.group()));
     }
 
     String reason() {
@@ -125,7 +129,10 @@ final class GroupSupervisor implements GroupHost {
                 return refusal.isEmpty() ? restore.reason() : refusal;
             }
         }
-        return lifecycle.reason(config.nodeId(), formation, node.group());
+        NodeState elected = lifecycle.state(config.nodeId(), formation, node.group());
+        return migration.state(elected) == elected
+                ? lifecycle.reason(config.nodeId(), formation, node.group())
+                : migration.reason();
     }
 
     private boolean awaitsRestore() {
@@ -151,7 +158,11 @@ final class GroupSupervisor implements GroupHost {
     @Nullable
     NodeId leader() {
         ReplicatedGroup group = node.group();
-        return group == null || lifecycle.isDegraded() || lifecycle.isRemoved() || restore.isClosed()
+        return group == null
+                        || lifecycle.isDegraded()
+                        || lifecycle.isRemoved()
+                        || restore.isClosed()
+                        || migration.isClosed()
                 ? null
                 : group.leader();
     }
@@ -303,6 +314,7 @@ final class GroupSupervisor implements GroupHost {
     private void advance(GridState state, int level) {
         if (node.published.advance(state, level)) {
             attempts = 0;
+            migration.applied();
             node.identity.applied(state);
             // A reopened group knows nothing of its predecessor's division, which ends when that state is replaced.
             ReplicatedGroup group = node.group();
@@ -550,11 +562,6 @@ final class GroupSupervisor implements GroupHost {
     void closed() {
         memory.closed();
         node.published.close();
-    }
-
-    @Override
-    public boolean supports(NodeId peer, int level) {
-        return node.upgrades.supports(peer, level);
     }
 
     @Override

@@ -284,6 +284,16 @@ final class NodeContext implements ProxyLink.Host {
     }
 
     @Override
+    public int level() {
+        return published.level();
+    }
+
+    @Override
+    public String olderNodes() {
+        return upgrades.olderNodes();
+    }
+
+    @Override
     public UUID newUuid() {
         return new UUID(dependencies.random().nextLong(), dependencies.random().nextLong());
     }

@@ -339,9 +339,9 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         return current != null && StatusBuilder.canServe(current);
     }
 
-    @Override
+    /** See {@link ClientProxy.Out#olderNodes}. */
     public String olderNodes() {
-        return node.upgrades.olderNodes();
+        return node.olderNodes();
     }
 
     /** See {@link io.ngrid.spi.view.NodeReport#upgradeMillis}. */

@@ -6,7 +6,6 @@ import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.message.ManagementMessage;
@@ -344,21 +343,9 @@ public final class NodeOperations {
         });
     }
 
-    /** Sends a management message, and fails if it was not sent. An older release would close the connection on receiving one. */
+    /** Sends a management message, and returns whether a connection has accepted it. */
     public CompletableFuture<Boolean> send(NodeId to, byte[] body) {
-        return submit(result -> {
-            if (!node.upgrades.supports(to, FeatureLevel.MANAGEMENT)) {
-                throw new IllegalStateException(
-                        to
-                                + " is the leader, and it or this node runs a release that cannot forward commands: run the command there");
-            }
-            result.complete(node.send(to, new ManagementMessage(body)));
-        });
-    }
-
-    /** Whether this node and a peer run releases that support a feature level, even if the cluster has not enabled it. */
-    public CompletableFuture<Boolean> supports(NodeId peer, int level) {
-        return submit(result -> result.complete(node.upgrades.supports(peer, level)));
+        return submit(result -> result.complete(node.send(to, new ManagementMessage(body))));
     }
 
     /** Whether a lack of disk space hinders this node. */

@@ -204,6 +204,7 @@ final class PeerDispatcher implements TransportListener {
         }
         LocalIdentity identity = node.identity.get();
         node.configuredPeers.refused(refusal, node.now());
+        supervisor.migration.refused(refusal);
         boolean byCluster = refusal.kind() == Refusal.Kind.UNKNOWN_STORAGE && identity.cluster() == null; // [M4]
         supervisor.lifecycle.refused(refusal.message(), byCluster); // already logged by the transport
         boolean listed = refusal.voters().contains(node.self().node());

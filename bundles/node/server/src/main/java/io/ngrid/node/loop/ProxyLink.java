@@ -17,7 +17,6 @@ import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.rpc.WriteBatcher;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
@@ -53,6 +52,12 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
         UUID newUuid();
 
+        /** The feature level that this node has applied. */
+        int level();
+
+        /** See {@link ClientProxy.Out#olderNodes}. */
+        String olderNodes();
+
         /** Monotonic time in nanoseconds. */
         long now();
     }
@@ -82,7 +87,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         this.connections = connections;
         this.node = node;
         this.completions = new CompletionQueue(callback);
-        this.batches = new WriteBatcher(limits, this::hasLevel, this::sendNow);
+        this.batches = new WriteBatcher(limits, this::sendNow);
         this.proxy = new ClientProxy(node.newUuid(), start, limits, flow, this, node.now());
         this.replicaBodies = new ReplicaBodies(new ReplicaHost());
     }
@@ -140,9 +145,13 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     }
 
     @Override
-    public boolean hasLevel(int level) {
-        ReplicatedGroup group = node.group();
-        return group != null && group.state().level() >= level;
+    public int level() {
+        return node.level();
+    }
+
+    @Override
+    public String olderNodes() {
+        return node.olderNodes();
     }
 
     @Override
@@ -157,12 +166,10 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         if (leader.equals(node.self().node())) {
             local.add(() -> handleRequest(node.self(), request));
         } else {
-            boolean batchable = request instanceof Request.Read && hasLevel(FeatureLevel.JOINED_READS);
             ReplicatedGroup group = node.group();
-            Request sent = request instanceof Request.Read read && group != null && hasLevel(FeatureLevel.READ_EPOCHS)
-                    ? read.inEpoch(group.readEpoch())
-                    : request;
-            requests.send(() -> ClientCodec.encode(sent), batchable, () -> {});
+            Request sent =
+                    request instanceof Request.Read read && group != null ? read.inEpoch(group.readEpoch()) : request;
+            requests.send(() -> ClientCodec.encode(sent), request instanceof Request.Read, () -> {});
         }
     }
 
@@ -271,7 +278,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
             local.add(() -> handleResponse(response));
             accepted.run();
         } else if (isReachable(to)) {
-            boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
+            boolean batchable = response instanceof Response.Answered;
             Responses unsent = responses.computeIfAbsent(to, member -> new Responses(outbox(member), outbox(member)));
             boolean hasData = hasData(response);
             if (!hasData) {

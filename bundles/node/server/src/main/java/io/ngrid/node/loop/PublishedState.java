@@ -3,7 +3,6 @@ package io.ngrid.node.loop;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.loop.status.StatusBuilder;
@@ -40,7 +39,7 @@ final class PublishedState {
     final StateWatch stateWatch;
     private final Runnable notifyListeners;
     private volatile @Nullable GridState state;
-    private volatile int level = GridClient.UNKNOWN;
+    private volatile int level;
     private volatile @Nullable NodeStatus status;
     private volatile Map<Figure, Long> figures = Map.of();
     private long catalogVersion;
@@ -118,7 +117,7 @@ final class PublishedState {
         releasedMaps = List.of();
         state = null;
         index = 0;
-        level = GridClient.UNKNOWN;
+        level = 0;
         trust(Distrust.RELEASED);
         trust(Distrust.DIVERGED);
         trust(Distrust.DIVIDED);

@@ -12,10 +12,6 @@ import java.util.List;
 final class DamageCodec {
     private DamageCodec() {}
 
-    static boolean isNeeded(NodeReport report) {
-        return !report.integrity().equals(Integrity.NONE) || !report.keptFiles().isEmpty();
-    }
-
     static void write(ByteWriter out, NodeReport report) {
         Integrity integrity = report.integrity();
         out.varint(integrity.lastCheckMillis());

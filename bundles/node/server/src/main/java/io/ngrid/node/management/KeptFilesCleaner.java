@@ -7,7 +7,6 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.storage.KeptCopy;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.KeptFiles;
@@ -17,7 +16,6 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -131,13 +129,8 @@ final class KeptFilesCleaner {
         return status.role() == MemberRole.VOTER ? Awaited.VERIFICATION : Awaited.PROMOTION;
     }
 
-    /** Release 1.9.0 would log a warning for each query. */
     private void ask(NodeId peer) {
-        byte[] query = NoticeCodec.encode(new Notice.CopyQuery(others.id));
-        var unused = engine.operations()
-                .supports(peer, FeatureLevel.PEER_REPAIR)
-                .thenCompose(supported ->
-                        supported ? engine.operations().send(peer, query) : CompletableFuture.completedFuture(false));
+        var unused = engine.operations().send(peer, NoticeCodec.encode(new Notice.CopyQuery(others.id)));
     }
 
     private void delete(Predicate<ClusterId> isCovered, String reason) {

@@ -8,7 +8,6 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.schedule.Scheduler;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Actor;
@@ -165,7 +164,7 @@ public final class ManagementAgent implements AutoCloseable {
             return consumers.holders(queue, sequences, System.nanoTime());
         }
         return status().peers().stream()
-                .filter(peer -> peer.node().value().equals(node) && engine.level() >= FeatureLevel.REPORT_DETAILS)
+                .filter(peer -> peer.node().value().equals(node))
                 .findAny()
                 .map(peer -> peers.holders(peer.node(), queue, sequences))
                 .orElse(Map.of());
@@ -181,11 +180,7 @@ public final class ManagementAgent implements AutoCloseable {
         if (status().peers().stream().noneMatch(each -> each.node().equals(peer) && each.connected())) {
             return CompletableFuture.failedFuture(new NotExecutedException("it is unreachable"));
         }
-        return engine.level() >= FeatureLevel.PEER_QUESTIONS
-                ? peers.ask(peer, question)
-                : CompletableFuture.failedFuture(
-                        new NotExecutedException("nodes cannot ask each other below feature level "
-                                + FeatureLevel.PEER_QUESTIONS + ", so use that node"));
+        return peers.ask(peer, question);
     }
 
     public List<LatencyHistogram> histograms() {
@@ -206,16 +201,9 @@ public final class ManagementAgent implements AutoCloseable {
         List<NodeCondition> conditions = ownConditions.withoutManagement(status);
         NodeReport report = ownReport.build(status, conditions, now);
         reports.put(status.node(), new Received(report, conditions, now));
-        sender.broadcast(
-                engine.level() >= FeatureLevel.REPORT_DETAILS
-                        ? new Notice.Report(report, ownConditions.withManagement(conditions), auditTrail.digest())
-                        : new Notice.Report(OwnReport.withoutDetails(report), auditTrail.digest()));
-        if (engine.level() >= FeatureLevel.SCHEDULES) {
-            sender.broadcast(new Notice.Clock(scheduler.clock().ownMillis()));
-        }
-        if (engine.level() >= FeatureLevel.SCHEDULE_HISTORY) {
-            sender.broadcast(new Notice.RunningSchedules(scheduler.report()));
-        }
+        sender.broadcast(new Notice.Report(report, ownConditions.withManagement(conditions), auditTrail.digest()));
+        sender.broadcast(new Notice.Clock(scheduler.clock().ownMillis()));
+        sender.broadcast(new Notice.RunningSchedules(scheduler.report()));
     }
 
     private void received(NodeId from, Notice notice) {

@@ -171,32 +171,12 @@ final class NoticeCodec {
             out.varint(consumer.idleMillis());
             write(out, consumer.handling());
         }
-        // Releases before 1.5 neither write nor read the remaining fields.
-        boolean details = !conditions.isEmpty()
-                || !report.policies().isEmpty()
-                || report.upgradeMillis() != NodeReport.NO_UPGRADE
-                || !report.impairments().equals(Impairments.NONE)
-                || DamageCodec.isNeeded(report)
-                || !report.backups().equals(BackupStatus.OFF)
-                || !report.problems().isEmpty()
-                || report.consumers().stream().anyMatch(consumer -> consumer.held() > 0);
-        boolean remote = details || report.consumers().stream().anyMatch(consumer -> consumer.remote() > 0);
-        if (remote || !report.overdueSingletons().isEmpty()) {
-            out.varint(report.overdueSingletons().size());
-            for (OverdueSingleton singleton : report.overdueSingletons()) {
-                out.string(singleton.name());
-                out.varint(singleton.stoppingMillis());
-            }
+        out.varint(report.overdueSingletons().size());
+        for (OverdueSingleton singleton : report.overdueSingletons()) {
+            out.string(singleton.name());
+            out.varint(singleton.stoppingMillis());
         }
-        if (remote) {
-            report.consumers().forEach(consumer -> out.varint(consumer.remote()));
-        }
-        if (details) {
-            writeDetails(out, report, conditions);
-        }
-    }
-
-    private static void writeDetails(ByteWriter out, NodeReport report, List<NodeCondition> conditions) {
+        report.consumers().forEach(consumer -> out.varint(consumer.remote()));
         for (ConsumerReport consumer : report.consumers()) {
             out.varint(consumer.held());
             out.varint(consumer.longestSequence());
@@ -209,29 +189,13 @@ final class NoticeCodec {
             out.string(problem.name());
             out.string(problem.detail());
         }
-        boolean backups = !conditions.isEmpty() || !report.backups().equals(BackupStatus.OFF);
-        boolean damage = backups || DamageCodec.isNeeded(report);
-        boolean impaired = damage || !report.impairments().equals(Impairments.NONE);
-        boolean upgrades = impaired || report.upgradeMillis() != NodeReport.NO_UPGRADE;
-        if (upgrades || !report.policies().isEmpty()) { // release 1.5.0 ignores it
-            out.string(report.policies());
-        }
-        if (upgrades) { // release 1.6.0 ignores it
-            out.varint(report.upgradeMillis());
-        }
-        if (impaired) { // release 1.9.0 ignores it
-            write(out, report.impairments());
-        }
-        if (damage) {
-            DamageCodec.write(out, report);
-        }
-        if (backups) {
-            write(out, report.backups());
-        }
-        if (!conditions.isEmpty()) { // release 1.10.0 ignores them
-            out.varint(conditions.size());
-            conditions.forEach(condition -> write(out, condition));
-        }
+        out.string(report.policies());
+        out.varint(report.upgradeMillis());
+        write(out, report.impairments());
+        DamageCodec.write(out, report);
+        write(out, report.backups());
+        out.varint(conditions.size());
+        conditions.forEach(condition -> write(out, condition));
     }
 
     private static void write(ByteWriter out, NodeCondition condition) {
@@ -277,6 +241,7 @@ final class NoticeCodec {
         return in.list(in.varint(), ByteReader::string);
     }
 
+    /** Release 1.11.0 omits the last fields while they have their defaults. */
     private static Notice.Report report(ByteReader in) {
         long digest = in.fixed();
         String node = in.string();

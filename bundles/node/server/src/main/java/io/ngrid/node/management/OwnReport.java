@@ -6,7 +6,6 @@ import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.ConsumerReport;
@@ -111,31 +110,5 @@ public final class OwnReport {
                 .limit(count)
                 .map(each -> each.withBundle(Texts.bounded(each.bundle(), MAX_DESCRIPTIONS / count)))
                 .toList();
-    }
-
-    /** Omits what the peers do not support below {@link FeatureLevel#REPORT_DETAILS}. */
-    static NodeReport withoutDetails(NodeReport report) {
-        return new NodeReport(
-                report.node(),
-                report.ageMillis(),
-                report.state(),
-                report.reason(),
-                report.writes(),
-                report.reads(),
-                report.fsyncs(),
-                report.acks(),
-                report.lagEntries(),
-                report.diskFreeBytes(),
-                report.diskTotalBytes(),
-                report.certificateExpiryMillis(),
-                report.consumers().stream().map(each -> each.withHeld(0, -1, 0)).toList(),
-                report.overdueSingletons(),
-                List.of(),
-                "",
-                report.upgradeMillis(),
-                report.impairments(),
-                report.integrity(),
-                report.keptFiles(),
-                report.backups());
     }
 }

@@ -96,14 +96,6 @@ record CronField(String title, int min, int max, List<String> names) {
         }
     }
 
-    /** Whether a valid list has a step that release 1.9.0 refuses. Its limit is one lower for a range of weekdays. */
-    boolean hasLargeStep(String list) {
-        return ITEM.matcher(list)
-                .results()
-                .anyMatch(item -> item.group(3) != null
-                        && number(item.group(3)) > (equals(WEEKDAY) && item.group(2) != null ? max - 1 : max));
-    }
-
     ConfigurationException refusal(String item, String problem) {
         return new ConfigurationException("the " + title + " '" + Printable.value(item) + "' " + problem);
     }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * The local times that a cron expression selects. Minutes, hours and months are sets of bits.
  *
  * @param text the expression with single spaces; a macro is in lower case, and anything else in upper case
- * @param level the feature level from which all nodes can read the expression
  * @param days tests the two day fields
  * @param years returns the first selected year from a given one, or -1 after the last
  * @param interval whether the expression describes an interval, as opposed to fixed times of the day
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record CronFields(
         String text,
         Dialect dialect,
-        int level,
         int second,
         long minutes,
         long hours,

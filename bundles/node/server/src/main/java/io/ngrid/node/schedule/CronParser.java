@@ -2,7 +2,6 @@ package io.ngrid.node.schedule;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Schedule.Dialect;
-import io.ngrid.spi.FeatureLevel;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.List;
@@ -116,13 +115,9 @@ final class CronParser {
                         .anyMatch(date -> months.get(date.getMonthValue()) && days.test(date)))) {
             throw new ConfigurationException("no year has that date");
         }
-        boolean extended = dialect != Dialect.UNIX
-                || text.startsWith("@")
-                || IntStream.range(0, 5).anyMatch(i -> UNIX_FIELDS.get(i).hasLargeStep(fields[i + 1]));
         return new CronFields(
                 text,
                 dialect,
-                extended ? FeatureLevel.CRON_DIALECTS : FeatureLevel.SCHEDULES,
                 seconds.nextSetBit(0),
                 minutes.toLongArray()[0],
                 hours.toLongArray()[0],

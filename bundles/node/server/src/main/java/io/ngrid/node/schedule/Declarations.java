@@ -62,26 +62,15 @@ public record Declarations(Map<String, Declared> byNode, List<UUID> superseded) 
         return superseded.contains(definition.unorderedDigest);
     }
 
-    /** The part that the format of release 1.9.0 has. */
-    Declarations withoutHistory() {
-        Map<String, Declared> all = new TreeMap<>(byNode);
-        all.replaceAll((node, declared) -> new Declared(declared.digest(), declared.digest()));
-        return new Declarations(all, List.of());
-    }
-
-    void write(ByteWriter out, boolean history) {
+    void write(ByteWriter out) {
         out.varint(byNode.size());
         byNode.forEach((node, declared) -> {
             out.string(node);
             out.uuid(declared.digest());
-            if (history) {
-                out.uuid(declared.unorderedDigest());
-            }
+            out.uuid(declared.unorderedDigest());
         });
-        if (history) {
-            out.varint(superseded.size());
-            superseded.forEach(out::uuid);
-        }
+        out.varint(superseded.size());
+        superseded.forEach(out::uuid);
     }
 
     static Declarations read(ByteReader in, boolean history) {

@@ -11,7 +11,6 @@ import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.spi.Digests;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,12 +62,6 @@ public final class Definition {
     private UUID digest(byte[] element) {
         boolean dialect = occurrences.fields().dialect() != Schedule.Dialect.UNIX;
         return Digests.of(HexFormat.of().formatHex(ByteWriter.encode(out -> write(out, element, dialect))));
-    }
-
-    /** The feature level from which all nodes can read and offer this definition. */
-    int level() {
-        boolean options = text && Envelope.payload(body).length < body.length;
-        return options ? FeatureLevel.CRON_DIALECTS : occurrences.fields().level();
     }
 
     private static CronFields parse(Schedule schedule) {
@@ -150,8 +143,8 @@ public final class Definition {
         return Names.isTopic(target) ? "topic " + Names.unqualified(target) : "queue " + target;
     }
 
-    void write(ByteWriter out, boolean withDialect) {
-        write(out, body, withDialect);
+    void write(ByteWriter out) {
+        write(out, body, true);
     }
 
     private void write(ByteWriter out, byte[] element, boolean withDialect) {

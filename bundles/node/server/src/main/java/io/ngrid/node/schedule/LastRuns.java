@@ -32,13 +32,11 @@ public record LastRuns(long due, long offeredAt, long dropped, long droppedAt) {
         return droppedAt != NEVER && Math.abs(now - droppedAt) < WARNING_MILLIS;
     }
 
-    void write(ByteWriter out, boolean history) {
+    void write(ByteWriter out) {
         out.varint(due);
         out.varint(offeredAt);
-        if (history) {
-            out.varint(dropped);
-            out.varint(droppedAt);
-        }
+        out.varint(dropped);
+        out.varint(droppedAt);
     }
 
     static LastRuns read(ByteReader in, boolean history) {

@@ -56,7 +56,6 @@ record ScheduleAdmin(ScheduleStore store, MedianClock clock) implements Schedule
 
     /** A node that has just started knows only its own clock. The wait ends after {@link MedianClock#REPORT_NANOS}. */
     private void awaitAgreedTime() {
-        store.requireLevel();
         store.catchUp();
         while (clock.agreedMillis(store.voters()).isEmpty()) {
             LockSupport.parkNanos(POLL_NANOS);

@@ -6,7 +6,6 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import java.time.Instant;
@@ -74,7 +73,6 @@ final class ScheduleRunner {
     ScheduleStore.@Nullable Change plan(BooleanSupplier open) {
         nextDue = Long.MAX_VALUE;
         try {
-            store.requireLevel(own);
             return resolve() ? examine(open, true) : null;
         } catch (NoQuorumException | NodeClosedException | OutcomeUnknownException e) {
             throw e;
@@ -130,10 +128,9 @@ final class ScheduleRunner {
         if (ambiguous && known) {
             return before;
         }
-        int level = store.level();
-        ScheduleState state = before.declaredBy(node, own, now).atLevel(level);
+        ScheduleState state = before.declaredBy(node, own, now);
         candidate = (candidate || !known) && state.isNew(own);
-        if (!candidate || level < FeatureLevel.SCHEDULE_HISTORY || !state.equals(before)) {
+        if (!candidate || !state.equals(before)) {
             return state;
         }
         return switch (others.check(

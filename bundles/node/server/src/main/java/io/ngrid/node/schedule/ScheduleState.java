@@ -3,7 +3,6 @@ package io.ngrid.node.schedule;
 import io.ngrid.api.Schedule;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.ByteWriter;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Value;
 import io.ngrid.spi.view.ScheduleView;
 import java.util.List;
@@ -36,7 +35,7 @@ public record ScheduleState(
     static final long TOLERANCE_MILLIS = 60_000;
 
     private static final int FIRST_FORMAT = 1;
-    /** From {@link FeatureLevel#SCHEDULE_HISTORY}. It also has the dialect. */
+    /** Adds the dialect, the superseded definitions and the last dropped occurrence. */
     private static final int HISTORY_FORMAT = 2;
 
     /**
@@ -223,25 +222,15 @@ public record ScheduleState(
                 List.copyOf(nodes()));
     }
 
-    /** Omits the declarations' details that a feature level cannot store, so that they do not look like a change to be written. */
-    public ScheduleState atLevel(int level) {
-        return level >= FeatureLevel.SCHEDULE_HISTORY ? this : with(declarations.withoutHistory());
-    }
-
-    /** Encodes the state in the format that all nodes of a feature level can read. */
-    public byte[] encode(int level) {
-        if (level < definition.level()) {
-            throw new IllegalStateException("level " + level + " cannot store " + definition);
-        }
-        boolean history = level >= FeatureLevel.SCHEDULE_HISTORY;
+    public byte[] encode() {
         return ByteWriter.encode(out -> {
-            out.u8(history ? HISTORY_FORMAT : FIRST_FORMAT);
+            out.u8(HISTORY_FORMAT);
             out.string(cluster);
-            definition.write(out, history);
-            declarations.write(out, history);
+            definition.write(out);
+            declarations.write(out);
             out.bool(paused);
             position.write(out);
-            last.write(out, history);
+            last.write(out);
         });
     }
 

@@ -12,7 +12,6 @@ import io.ngrid.api.Printable;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.ClusterCalls;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.ProvisionalParts;
 import io.ngrid.node.command.ByteKey;
@@ -22,7 +21,6 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.view.Schedules;
 import java.nio.charset.StandardCharsets;
@@ -81,24 +79,6 @@ public final class ScheduleStore {
 
     ProvisionalParts provisional(AtomicPart offer) {
         return new ProvisionalParts(List.of(offer), client, timeoutNanos);
-    }
-
-    void requireLevel() {
-        Failures.requireLevel(client, client.level(), FeatureLevel.SCHEDULES, "schedules");
-    }
-
-    void requireLevel(Definition definition) {
-        requireLevel();
-        Failures.requireLevel(
-                client,
-                client.level(),
-                definition.level(),
-                "cron macros, large steps and dialects, and options in schedule files");
-    }
-
-    /** The level of the replica, which is at least that of any state that has been read from it. */
-    int level() {
-        return replica().level();
     }
 
     long appliedIndex() {
@@ -234,7 +214,7 @@ public final class ScheduleStore {
     private void addParts(Change change, List<AtomicPart> parts) {
         ScheduleState next = change.before().written().after(change.step(), change.now());
         byte[] key = key(next.definition().name);
-        AtomicPart.Put put = new AtomicPart.Put(Schedules.MAP, key, next.encode(level()));
+        AtomicPart.Put put = new AtomicPart.Put(Schedules.MAP, key, next.encode());
         parts.add(new AtomicPart.Expect(Schedules.MAP, key, change.before().version()));
         parts.add(next.isDeleted() ? new AtomicPart.PutWithExpiry(put, Expiry.after(DELETED_TTL)) : put);
         if (change.step().due() != ScheduleState.NEVER) {

@@ -81,7 +81,6 @@ public final class Scheduler implements AutoCloseable {
     /** See {@link io.ngrid.api.NGridNode#schedule}. */
     public ScheduleRegistration schedule(Schedule schedule, AtomicPart offer, String bundle) {
         Definition definition = Definition.of(schedule, offer);
-        store.requireLevel(definition);
         ProvisionalParts provisional = store.provisional(offer);
         return register(
                 definition,
@@ -93,7 +92,7 @@ public final class Scheduler implements AutoCloseable {
     }
 
     /**
-     * Starts a schedule without blocking. Below its feature level, it waits and reports that.
+     * Starts a schedule without blocking.
      *
      * @param owner a bundle or a file; empty in plain Java
      * @param ambiguous whether the node has several definitions of this name, so that none may replace its last one

@@ -30,6 +30,7 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
@@ -125,16 +126,16 @@ class ClusterLoaderTest {
 
     @Test
     void pausedQueueIsRejectedBelowItsFeatureLevel() {
-        assertThatThrownBy(() -> dryRun(FeatureLevel.ELEMENTS - 1, QUEUE.replace("}", ",'paused':true}")))
+        assertThatThrownBy(() -> dryRun(ReplayLevels.ELEMENTS - 1, QUEUE.replace("}", ",'paused':true}")))
                 .hasMessageContaining("requires feature level 7");
     }
 
     @Test
     void stackTracesAreOmittedAndReportedBelowTheirFeatureLevel() throws IOException {
         String traced = DEAD.replace("}", ",'stackTrace':'trace'}");
-        ClusterLoader load = dryLoad(FeatureLevel.STACK_TRACES - 1, QUEUE + traced + traced);
+        ClusterLoader load = dryLoad(ReplayLevels.STACK_TRACES - 1, QUEUE + traced + traced);
         assertThat(load.notes()).singleElement().asString().contains("stack traces of its dead letters were omitted");
-        assertThat(dryLoad(FeatureLevel.STACK_TRACES, QUEUE + traced).notes()).isEmpty();
+        assertThat(dryLoad(ReplayLevels.STACK_TRACES, QUEUE + traced).notes()).isEmpty();
         assertRejected(QUEUE + traced.replace("'trace'", "'" + "x".repeat(4_097) + "'"), "size of the stack trace");
         assertRejected(QUEUE + ELEMENT.replace("}", ",'stackTrace':'trace'}"), "unknown member");
     }
@@ -142,7 +143,7 @@ class ClusterLoaderTest {
     @Test
     void lastErrorsAreOmittedAndReportedBelowTheirFeatureLevel() throws IOException {
         String failed = ELEMENT.replace("}", ",'attempts':1,'lastError':'timeout'}");
-        ClusterLoader load = dryLoad(FeatureLevel.DIAGNOSIS - 1, QUEUE + failed + failed);
+        ClusterLoader load = dryLoad(ReplayLevels.DIAGNOSIS - 1, QUEUE + failed + failed);
         assertThat(load.counts()).isEqualTo("queue q = 2");
         assertThat(load.notes()).singleElement().asString().contains("last errors of its elements were omitted");
         assertRejected(QUEUE + failed.replace("timeout", "x".repeat(201)), "length of the last error");
@@ -189,7 +190,7 @@ class ClusterLoaderTest {
                         "queue q: deduplication keys need feature level 8",
                         "{'lastToken':7}\n",
                         "the fencing tokens of locks need feature level 8")
-                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(FeatureLevel.OFFER_OPTIONS - 1, lines))
+                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(ReplayLevels.OFFER_OPTIONS - 1, lines))
                         .hasMessageContaining(message));
     }
 
@@ -240,7 +241,7 @@ class ClusterLoaderTest {
         restore(backup, "topic:t", null);
 
         assertThat(exported()).contains(filter, element);
-        assertThatThrownBy(() -> dryRun(FeatureLevel.PRIORITIES - 1, QUEUE + ELEMENT.replace("}", ",'attachment':''}")))
+        assertThatThrownBy(() -> dryRun(ReplayLevels.PRIORITIES - 1, QUEUE + ELEMENT.replace("}", ",'attachment':''}")))
                 .hasMessageContaining("attachments of elements need feature level 10");
     }
 
@@ -296,7 +297,7 @@ class ClusterLoaderTest {
                         "queue t.s: topics and subscriptions need feature level 10",
                         QUEUE + ELEMENT.replace("}", ",'priority':9}"),
                         "queue q: priorities and times to live of elements need feature level 10")
-                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(FeatureLevel.TOPICS - 1, lines))
+                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(ReplayLevels.TOPICS - 1, lines))
                         .hasMessageContaining(message));
     }
 
@@ -457,7 +458,7 @@ class ClusterLoaderTest {
     @Test
     void aLimitOnDeadLettersNeedsItsLevelAndItsDropsAreReported() throws IOException {
         String limited = QUEUE.replace("}", ",'deadLettersMax':2}");
-        assertThatThrownBy(() -> dryRun(FeatureLevel.QUEUE_OPTIONS - 1, limited))
+        assertThatThrownBy(() -> dryRun(ReplayLevels.QUEUE_OPTIONS - 1, limited))
                 .hasMessageContaining("requires feature level 12");
         assertRejected(limited.replace('2', '0'), "dead.letters.max");
 

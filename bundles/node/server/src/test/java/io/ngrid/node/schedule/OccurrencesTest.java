@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Schedule.Dialect;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -125,8 +125,8 @@ class OccurrencesTest {
                 .isEqualTo(after(of(plain, "America/Havana"), "2022-11-05")
                         .limit(50)
                         .toList());
-        assertThat(parse(cron).level()).isEqualTo(FeatureLevel.CRON_DIALECTS);
-        assertThat(parse(plain).level()).isEqualTo(FeatureLevel.SCHEDULES);
+        assertThat(parse(cron).level()).isEqualTo(ReplayLevels.CRON_DIALECTS);
+        assertThat(parse(plain).level()).isEqualTo(ReplayLevels.SCHEDULES);
     }
 
     /** The hour from 02:00 occurs twice in that night. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Schedule;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -72,7 +73,7 @@ class ScheduleStateTest {
                                 + "0801628bae24abf704cc81043e9bddf1feeb080080c5f2d78d370180c5f2d78d3780c5f2d78d37000080c5f2d78d37c0b3e0d88d37");
         ScheduleState state = shared.step(NOW + HOUR, ScheduleState.NEVER).state();
 
-        assertThat(state.encode(FeatureLevel.SCHEDULES)).isEqualTo(released);
-        assertThat(ScheduleState.decode("job", released)).isEqualTo(state.atLevel(FeatureLevel.SCHEDULES));
+        assertThat(state.encode(ReplayLevels.SCHEDULES)).isEqualTo(released);
+        assertThat(ScheduleState.decode("job", released)).isEqualTo(state.atLevel(ReplayLevels.SCHEDULES));
     }
 }

@@ -16,6 +16,7 @@ import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Topics;
@@ -80,7 +81,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         // Below that level, even a rejected creation removes the tombstone [U1].
         if (isNew
                 && !Names.isTemporary(requested.name())
-                && (result instanceof Result.Done || level < FeatureLevel.CONTINUED_SEQUENCES)) {
+                && (result instanceof Result.Done || level < ReplayLevels.CONTINUED_SEQUENCES)) {
             execution.store(execution.tombstones().withoutQueue(requested.name(), index));
         }
         return result;
@@ -234,7 +235,7 @@ final class CatalogExecution implements CatalogAction.Handler {
 
     /** Records that an operator or a program has set the topic and filter of a queue. A client that created it stays its creator [Q44]. */
     private QueueState declared(QueueState queue) {
-        if (level < FeatureLevel.PROVENANCE || !isDurableSubscription(queue.settings())) {
+        if (level < ReplayLevels.PROVENANCE || !isDurableSubscription(queue.settings())) {
             return queue.withProvenance(null);
         }
         Provenance before = Objects.requireNonNullElse(queue.provenance(), Provenance.DECLARED);
@@ -315,7 +316,7 @@ final class CatalogExecution implements CatalogAction.Handler {
             QueueState created = declared(
                     QueueState.create(index, requested, execution.tombstones().firstSequence(requested.name())));
             execution.store(null, created);
-            if (level >= FeatureLevel.DELIVERIES && !created.isTopic()) {
+            if (level >= ReplayLevels.DELIVERIES && !created.isTopic()) {
                 createDeadLetterQueue(created);
             }
             shareClasses(requested);
@@ -335,7 +336,7 @@ final class CatalogExecution implements CatalogAction.Handler {
     /** Returns the reason why a queue cannot have the requested dead-letter queue, or null if it can [Q13]. */
     private @Nullable String deadLetterConflict(@Nullable QueueState existing, QueueSettings requested) {
         String letters = requested.deliveries().deadLetters();
-        if (existing == null && level >= FeatureLevel.DELIVERIES && DeadLetterNames.isReserved(requested.name())) {
+        if (existing == null && level >= ReplayLevels.DELIVERIES && DeadLetterNames.isReserved(requested.name())) {
             return "names that end in .dlq are reserved for dead-letter queues, and " + requested.name()
                     + " is not the dead-letter queue of any queue";
         }
@@ -442,7 +443,7 @@ final class CatalogExecution implements CatalogAction.Handler {
     public Result execute(CatalogAction.DeleteQueue delete) {
         QueueState queue = execution.queue(delete.queue());
         Result result = delete(delete);
-        if (level >= FeatureLevel.PROVENANCE
+        if (level >= ReplayLevels.PROVENANCE
                 && queue != null
                 && queue.settings().deliveries().topic() != null
                 && result instanceof Result.Done
@@ -493,7 +494,7 @@ final class CatalogExecution implements CatalogAction.Handler {
                                 "queue", each.settings().name(), RejectionMessages.elements(each.totalSize(), level)));
             }
         }
-        long tail = level < FeatureLevel.CONTINUED_SEQUENCES ? 1 : queue.tail();
+        long tail = level < ReplayLevels.CONTINUED_SEQUENCES ? 1 : queue.tail();
         if (!queue.isTemporary()) {
             execution.store(execution.tombstones().withQueue(delete.queue(), index, tail));
         }
@@ -521,8 +522,8 @@ final class CatalogExecution implements CatalogAction.Handler {
     private Result create(MapSettings requested) {
         MapState existing = execution.map(requested.name());
         if (existing == null) {
-            execution.put(MapState.create(index, requested, FeatureLevel.ofKeys(level)));
-            return mapCreated(FeatureLevel.ofKeys(level));
+            execution.put(MapState.create(index, requested, Math.min(level, FeatureLevel.KEYS)));
+            return mapCreated(Math.min(level, FeatureLevel.KEYS));
         }
         String difference = SettingsCompatibility.difference(existing.settings(), requested);
         if (difference != null) {
@@ -536,6 +537,6 @@ final class CatalogExecution implements CatalogAction.Handler {
 
     /** At the first feature level, the result must match that of the oldest release [U1]. */
     private Result mapCreated(int keyLevel) {
-        return level == FeatureLevel.FIRST ? new Result.Done() : new Result.MapCreated(keyLevel);
+        return level == ReplayLevels.FIRST ? new Result.Done() : new Result.MapCreated(keyLevel);
     }
 }

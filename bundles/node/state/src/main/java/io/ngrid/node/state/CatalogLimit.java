@@ -3,7 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.api.Names;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class CatalogLimit {
         if (state.queue(name) != null || Names.isTemporary(name)) { // opening a temporary queue never creates it
             return null;
         }
-        boolean hasDeadLetters = state.level() >= FeatureLevel.DELIVERIES && !Names.isTopic(name); // [Q13]
+        boolean hasDeadLetters = state.level() >= ReplayLevels.DELIVERIES && !Names.isTopic(name); // [Q13]
         return rejection(state, RejectionMessages.subject(name), hasDeadLetters ? 2 : 1, MAX);
     }
 

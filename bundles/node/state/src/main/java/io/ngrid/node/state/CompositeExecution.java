@@ -16,7 +16,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ final class CompositeExecution implements CompositeAction.Handler {
      */
     @Override
     public Result execute(CompositeAction.Atomically action) {
-        if (action.steps().isEmpty() && (action.conditions().isEmpty() || level < FeatureLevel.EXPECTING_STEPS)) {
+        if (action.steps().isEmpty() && (action.conditions().isEmpty() || level < ReplayLevels.EXPECTING_STEPS)) {
             return Execution.invalid("an atomic step without actions");
         }
         for (int i = 0; i < action.conditions().size(); i++) {

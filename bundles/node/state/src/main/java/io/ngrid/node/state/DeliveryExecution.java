@@ -13,7 +13,7 @@ import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,9 +59,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private final boolean excusesExpiries;
 
     DeliveryExecution(Execution execution, int level, long now) {
-        this.keepsExpiredRetries = level >= FeatureLevel.RETRY_EXPIRY;
-        this.keepsErrors = level >= FeatureLevel.DIAGNOSIS;
-        this.excusesExpiries = level >= FeatureLevel.SURVIVED_EXPIRIES;
+        this.keepsExpiredRetries = level >= ReplayLevels.RETRY_EXPIRY;
+        this.keepsErrors = level >= ReplayLevels.DIAGNOSIS;
+        this.excusesExpiries = level >= ReplayLevels.SURVIVED_EXPIRIES;
         this.execution = execution;
         this.now = now;
     }

@@ -7,8 +7,8 @@ import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.Producers.Producer;
 import io.ngrid.spi.EpochStart;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -22,7 +22,7 @@ final class DowntimeExecution {
 
     static void apply(Execution execution, GridState before, LogEntry entry) {
         long bridged = Math.min(EpochStart.bridgedBy(entry), entry.time() - before.time());
-        if (bridged <= 0 || before.level() < FeatureLevel.DOWNTIME) {
+        if (bridged <= 0 || before.level() < ReplayLevels.DOWNTIME) {
             return;
         }
         for (QueueState queue : before.queues().values()) {

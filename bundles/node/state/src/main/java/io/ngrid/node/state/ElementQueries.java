@@ -10,7 +10,7 @@ import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -156,7 +156,7 @@ final class ElementQueries {
         DeliveryRecord.DeadLetter letter = record.deadLetter();
         // Older releases cannot read an answer with a blocker.
         boolean hasBlocker =
-                record.status() == DeliveryRecord.Status.BLOCKED && state.level() >= FeatureLevel.DIAGNOSIS;
+                record.status() == DeliveryRecord.Status.BLOCKED && state.level() >= ReplayLevels.DIAGNOSIS;
         return letter == null
                 ? new Answer.Item(
                         sequence,

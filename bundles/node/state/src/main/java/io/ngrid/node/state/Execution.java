@@ -33,6 +33,7 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import io.vavr.collection.Map;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,14 +111,14 @@ final class Execution implements Action.Executor {
 
     /** Processes deadlines before the entry's own payload [Q7]. */
     void begin(GridState before, LogEntry entry) {
-        if (level < FeatureLevel.DELIVERIES) {
+        if (level < ReplayLevels.DELIVERIES) {
             return;
         }
         if (entry.kind() == EntryKind.NO_OP) {
             DowntimeExecution.apply(this, before, entry);
-            boolean planned = level >= FeatureLevel.PLANNED_TRANSFERS && EpochStart.isPlanned(entry);
+            boolean planned = level >= ReplayLevels.PLANNED_TRANSFERS && EpochStart.isPlanned(entry);
             // A new cluster has no consumer that was cut off, and its first delays and TTLs must not end late.
-            boolean empty = level >= FeatureLevel.PLANNED_TRANSFERS && queues.isEmpty() && maps.isEmpty();
+            boolean empty = level >= ReplayLevels.PLANNED_TRANSFERS && queues.isEmpty() && maps.isEmpty();
             expiry = expiry.withGracePeriod(before.time(), now, planned || empty);
             if (planned) {
                 DowntimeExecution.extendLeasesOverGracePeriod(this);
@@ -163,7 +164,7 @@ final class Execution implements Action.Executor {
     /** Applies a new cluster configuration. */
     void configure(@Nullable Configuration before, Configuration latest) {
         used |= latest.voters().size() > 1 || before != null && !before.voters().equals(latest.voters());
-        if (level < FeatureLevel.DELIVERIES && latest.level() >= FeatureLevel.DELIVERIES) {
+        if (level < ReplayLevels.DELIVERIES && latest.level() >= ReplayLevels.DELIVERIES) {
             queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
             maps = maps.mapValues(map -> map.withoutHistory(index));
         }
@@ -291,13 +292,13 @@ final class Execution implements Action.Executor {
 
     /** Below level 8 a body is opaque [U1]. */
     Envelope envelope(Slice body) {
-        return level < FeatureLevel.OFFER_OPTIONS ? Envelope.NONE : Envelope.of(body);
+        return level < ReplayLevels.OFFER_OPTIONS ? Envelope.NONE : Envelope.of(body);
     }
 
     /** Gives the record of a new element the options in its envelope, and a time to live unless that is 0. */
     DeliveryRecord withOptions(DeliveryRecord record, Envelope envelope, long ttlNanos) {
         DeliveryRecord keyed = record.withOrderingKey(envelope.orderingHash());
-        return level < FeatureLevel.PRIORITIES
+        return level < ReplayLevels.PRIORITIES
                 ? keyed
                 : keyed.with(ElementOptions.of(
                         envelope.priority(),
@@ -321,7 +322,7 @@ final class Execution implements Action.Executor {
 
     /** Lets a redriven dead letter precede the undelivered elements that have a record's ordering key [Q27]. */
     QueueState redrivenFirst(QueueState queue, DeliveryRecord record) {
-        return level < FeatureLevel.BLOCKED_ELEMENTS ? queue : queue.yieldToRedriven(record.orderingKey());
+        return level < ReplayLevels.BLOCKED_ELEMENTS ? queue : queue.yieldToRedriven(record.orderingKey());
     }
 
     /** Returns a dead letter to its source queue [Q14]. */
@@ -338,12 +339,12 @@ final class Execution implements Action.Executor {
     /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState changed) {
         QueueState after = changed.unblock(now, level);
-        after = level < FeatureLevel.COMPACT_STATE ? after : after.withoutUnusedStamps();
+        after = level < ReplayLevels.COMPACT_STATE ? after : after.withoutUnusedStamps();
         if (after.hasReleasedReasons()) {
             long key = after.reasonsKey();
             after = after.releaseReasons((first, last) -> bodies.add(new BodyChange.Release(key, first, last)));
         }
-        if (level >= FeatureLevel.DELIVERIES) {
+        if (level >= ReplayLevels.DELIVERIES) {
             expiry = expiry.changed(before, after);
         }
         subscriptions = subscriptions.changed(before, after);
@@ -416,7 +417,7 @@ final class Execution implements Action.Executor {
     }
 
     private DeliveryRecord storeText(QueueState queue, QueueState letters, DeliveryRecord record, FailureText text) {
-        if (level < FeatureLevel.COMPACT_STATE || text.isEmpty()) {
+        if (level < ReplayLevels.COMPACT_STATE || text.isEmpty()) {
             return record;
         }
         long number = Math.max(queue.nextReason(), letters.nextReason());
@@ -431,7 +432,7 @@ final class Execution implements Action.Executor {
 
     /** Describes what a blocked element waits for. Stored results contain the text, so it depends on the level. */
     String blocker(QueueState queue, DeliveryRecord blocked) {
-        return level < FeatureLevel.DIAGNOSIS
+        return level < ReplayLevels.DIAGNOSIS
                 ? "an earlier element with its ordering key"
                 : "element " + queue.blocker(blocked)
                         + ", which has the same ordering key; deliver, move or delete that one first";
@@ -690,7 +691,7 @@ final class Execution implements Action.Executor {
 
     /** Stores a changed map. */
     void store(MapState before, MapState after) {
-        boolean tracked = level >= FeatureLevel.DELIVERIES;
+        boolean tracked = level >= ReplayLevels.DELIVERIES;
         if (tracked) {
             expiry = expiry.changed(before, after);
         }

@@ -28,10 +28,10 @@ import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.Map;
 import io.vavr.collection.TreeMap;
@@ -199,7 +199,7 @@ public record GridState(
      * Carries the queues and maps over into a new single-node cluster, without the old sessions, temporary queues and held entries.
      *
      * @param position the start of the new cluster's log. New sequences and fencing tokens begin at its index too, which must exceed {@link #highestNumber} [M11]
-     * @param alone its configuration, at this state's feature level or higher, and at least {@link FeatureLevel#CONTINUED_SEQUENCES}
+     * @param alone its configuration, at this state's feature level or higher, and at least {@link ReplayLevels#CONTINUED_SEQUENCES}
      */
     public GridState inNewCluster(LogPosition position, Configuration alone) {
         LogEntry first =
@@ -210,8 +210,8 @@ public record GridState(
         maps.values().forEach(execution.owners()::removeAll);
         GridState next = execution.stateAfter(this, first, alone, null);
         // The default of downtime.max depends on the level at formation, and must survive a restore [T4].
-        boolean upgraded = formation != null && formation.level() < FeatureLevel.DOWNTIME;
-        int formedAt = upgraded ? Math.min(alone.level(), FeatureLevel.DOWNTIME - 1) : alone.level();
+        boolean upgraded = formation != null && formation.level() < ReplayLevels.DOWNTIME;
+        int formedAt = upgraded ? Math.min(alone.level(), ReplayLevels.DOWNTIME - 1) : alone.level();
         return new GridState(
                 next.appliedIndex,
                 next.appliedEpoch,
@@ -250,7 +250,7 @@ public record GridState(
 
     /** The feature level that the log has reached [U1]. */
     public int level() {
-        return configuration == null ? FeatureLevel.FIRST : configuration.level();
+        return configuration == null ? ReplayLevels.FIRST : configuration.level();
     }
 
     public @Nullable QueueState queue(String name) {
@@ -448,7 +448,7 @@ public record GridState(
         MapState existing = map(map);
         return existing == null || index >= appliedIndex
                 ? List.of()
-                : existing.changesAfter(index, level() >= FeatureLevel.DELIVERIES);
+                : existing.changesAfter(index, level() >= ReplayLevels.DELIVERIES);
     }
 
     /** The number of elements that a poll could take; 0 if the queue does not exist. */

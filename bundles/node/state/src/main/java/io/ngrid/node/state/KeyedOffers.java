@@ -8,7 +8,7 @@ import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record KeyedOffers(Execution execution, QueueExecution queues, int level, long now) {
     /**
      * The maximum number of deduplication keys in all queues together. The same maximum applies separately to elements with an ordering key.
-     * From {@link FeatureLevel#MEMORY_BUDGET}, the leader's memory budget replaces both limits [Q33].
+     * From {@link ReplayLevels#MEMORY_BUDGET}, the leader's memory budget replaces both limits [Q33].
      */
     static final int MAX_KEYS = 2_000_000;
 
@@ -84,10 +84,10 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
      * Appends a dead letter that was moved to this queue, and exempts it from expiry like a redriven one [Q23]. The move resets its attempts, and an
      * element that expires without attempts is dropped silently. The caller must have checked the queue's capacity.
      *
-     * @return false if the cluster is below {@link FeatureLevel#CLIENT_FAILOVER}; nothing is appended then
+     * @return false if the cluster is below {@link ReplayLevels#CLIENT_FAILOVER}; nothing is appended then
      */
     boolean addExempt(QueueState queue, Slice body, long delayNanos) {
-        if (level < FeatureLevel.CLIENT_FAILOVER) {
+        if (level < ReplayLevels.CLIENT_FAILOVER) {
             return false;
         }
         DeliveryRecord record = execution
@@ -141,7 +141,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
     }
 
     private boolean fits(long count, long more) {
-        return more == 0 || count + more <= MAX_KEYS || level >= FeatureLevel.MEMORY_BUDGET;
+        return more == 0 || count + more <= MAX_KEYS || level >= ReplayLevels.MEMORY_BUDGET;
     }
 
     private @Nullable Result checkDedup(long more) {

@@ -6,7 +6,7 @@ import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * before it proposes. Not thread-safe.
  */
 public final class MemoryLimits {
-    /** Below {@link FeatureLevel#MEMORY_BUDGET}, a node may report no limit and need far more memory per element than this one. */
+    /** Below {@link ReplayLevels#MEMORY_BUDGET}, a node may report no limit and need far more memory per element than this one. */
     private static final long MAX_HELD = 2_000_000;
 
     private static final long HELD_RESERVE = 100_000;
@@ -52,7 +52,7 @@ public final class MemoryLimits {
      */
     public @Nullable String rejection(GridState state, Action action, long growth, Consumer<QueueState> toEmpty) {
         boolean mapsFull = maps.isFull(state);
-        boolean tooManyHeld = state.expiry().held() >= MAX_HELD && state.level() < FeatureLevel.MEMORY_BUDGET;
+        boolean tooManyHeld = state.expiry().held() >= MAX_HELD && state.level() < ReplayLevels.MEMORY_BUDGET;
         boolean ample = growth == 0 || budget.isAmple(state, growth);
         if (!mapsFull && !tooManyHeld && ample) {
             return null;
@@ -68,7 +68,7 @@ public final class MemoryLimits {
         if (tooManyHeld && addsHeld(state, footprint)) {
             return state.expiry().held() + " elements are in flight, delayed or dead letters, and the limit is "
                     + MAX_HELD
-                    + " below feature level " + FeatureLevel.MEMORY_BUDGET
+                    + " below feature level " + ReplayLevels.MEMORY_BUDGET
                     + ". Acknowledge elements, or redrive or purge dead letters";
         }
         return ample ? null : budget.rejection(state, footprint, action, toEmpty);

@@ -8,7 +8,7 @@ import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.node.state.session.StoredResults;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -30,8 +30,8 @@ final class PolledElements {
         return new Polled(
                 queue.created(),
                 sequences,
-                level < FeatureLevel.DAMAGED_ELEMENTS ? List.of() : orderingKeys(queue, sequences),
-                level < FeatureLevel.RETURNED_POLLS ? List.of() : options(queue, sequences));
+                level < ReplayLevels.DAMAGED_ELEMENTS ? List.of() : orderingKeys(queue, sequences),
+                level < ReplayLevels.RETURNED_POLLS ? List.of() : options(queue, sequences));
     }
 
     private static List<Long> orderingKeys(QueueState queue, List<Long> sequences) {
@@ -149,6 +149,6 @@ final class PolledElements {
         }
         // The expiry scan may have passed the element's position.
         execution.store(
-                queue, execution.level() < FeatureLevel.RETURNED_POLLS ? after : after.restamped(execution.now()));
+                queue, execution.level() < ReplayLevels.RETURNED_POLLS ? after : after.restamped(execution.now()));
     }
 }

@@ -11,6 +11,7 @@ import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,7 @@ public final class Publications {
 
     private QueueState published(QueueState topic, int count, List<QueueState> reached) {
         QueueState after = topic.skip(count);
-        return reached.isEmpty() && level >= FeatureLevel.UNROUTED_COUNT ? after.unrouted(count) : after;
+        return reached.isEmpty() && level >= ReplayLevels.UNROUTED_COUNT ? after.unrouted(count) : after;
     }
 
     private boolean append(QueueState subscription, PackedBodies elements, long delay) {

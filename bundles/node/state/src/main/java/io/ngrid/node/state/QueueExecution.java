@@ -16,7 +16,7 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -253,7 +253,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     private QueueState stamped(QueueState queue) {
-        return level < FeatureLevel.DELIVERIES ? queue : queue.stamped(now);
+        return level < ReplayLevels.DELIVERIES ? queue : queue.stamped(now);
     }
 
     private QueueState stamped(QueueState queue, SavedElement next, long ownTtl, boolean fromDueTime) {
@@ -280,7 +280,7 @@ final class QueueExecution implements QueueAction.Handler {
         // Only a single element may evict delayed or in-flight ones. A larger offer is then added one element at a
         // time, so that its own elements are dropped first.
         boolean evicts = count == 1 && dropsHeld(queue);
-        int kept = evicts ? 0 : level < FeatureLevel.BLOCKED_ELEMENTS ? held.all() : held.timed();
+        int kept = evicts ? 0 : level < ReplayLevels.BLOCKED_ELEMENTS ? held.all() : held.timed();
         if (queue.settings().fullPolicy() == FullPolicy.REJECT
                 || count > queue.settings().capacity() - kept
                 || !queue.cleared().hasRoom(count, bytes)) {
@@ -305,7 +305,7 @@ final class QueueExecution implements QueueAction.Handler {
      * element [Q37].
      */
     private boolean dropsHeld(QueueState queue) {
-        return level >= FeatureLevel.CLIENT_FAILOVER && queue.isTemporary();
+        return level >= ReplayLevels.CLIENT_FAILOVER && queue.isTemporary();
     }
 
     /**
@@ -332,7 +332,7 @@ final class QueueExecution implements QueueAction.Handler {
      */
     private @Nullable QueueState dropOldest(QueueState queue, long max, boolean evicts) {
         long ready = queue.readyFrom(0);
-        long blocked = level < FeatureLevel.BLOCKED_ELEMENTS ? Long.MAX_VALUE : queue.firstBlocked(now);
+        long blocked = level < ReplayLevels.BLOCKED_ELEMENTS ? Long.MAX_VALUE : queue.firstBlocked(now);
         long single = Math.min(ready, blocked) == Long.MAX_VALUE && evicts ? queue.lowestSequence() : blocked;
         if (single < ready) {
             execution.release(queue, single, single);

@@ -2,7 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 
 /**
@@ -58,19 +58,19 @@ final class RejectionMessages {
 
     /** Checkpoints store results, so the wording of older levels must not change [U1]. */
     static String elements(long count, int level) {
-        return count + (count == 1 && level >= FeatureLevel.DIAGNOSIS ? " element" : " elements");
+        return count + (count == 1 && level >= ReplayLevels.DIAGNOSIS ? " element" : " elements");
     }
 
     static String entries(long count, int level) {
-        return count + (count == 1 && level >= FeatureLevel.DIAGNOSIS ? " entry" : " entries");
+        return count + (count == 1 && level >= ReplayLevels.DIAGNOSIS ? " entry" : " entries");
     }
 
     static String capacity(long capacity, int level) {
-        return capacity == Long.MAX_VALUE && level >= FeatureLevel.DIAGNOSIS ? "none" : String.valueOf(capacity);
+        return capacity == Long.MAX_VALUE && level >= ReplayLevels.DIAGNOSIS ? "none" : String.valueOf(capacity);
     }
 
     static String duration(Duration time, int level) {
-        return level >= FeatureLevel.DIAGNOSIS ? Printable.duration(time) : time.toString();
+        return level >= ReplayLevels.DIAGNOSIS ? Printable.duration(time) : time.toString();
     }
 
     static String truncate(String text) {

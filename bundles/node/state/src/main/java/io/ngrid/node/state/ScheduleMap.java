@@ -2,7 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.Schedules;
 
 /** The exemptions of {@link Schedules#MAP}, which has no data of applications [Q53]. */
@@ -14,7 +14,7 @@ public final class ScheduleMap {
 
     /** At an earlier level, a map of that name belongs to an application. */
     public static boolean isInternal(String map, int level) {
-        return level >= FeatureLevel.SCHEDULES && map.equals(Schedules.MAP);
+        return level >= ReplayLevels.SCHEDULES && map.equals(Schedules.MAP);
     }
 
     /** Whether an action is admitted although the memory for maps is full. */

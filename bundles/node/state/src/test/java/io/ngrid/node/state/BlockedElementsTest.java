@@ -25,6 +25,7 @@ import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -142,7 +143,7 @@ class BlockedElementsTest {
 
     @Test
     void dropsOnlyReadyElementsBelowItsLevel() {
-        create(FeatureLevel.BLOCKED_ELEMENTS - 1, 2, DeliverySettings.UNSET);
+        create(ReplayLevels.BLOCKED_ELEMENTS - 1, 2, DeliverySettings.UNSET);
         offer("a", "a");
         receive();
         assertThat(grid.run(ordered("a", 0))).isEqualTo(new Result.Offered(Verdict.FULL, 0));
@@ -217,7 +218,7 @@ class BlockedElementsTest {
 
     @Test
     void retryThatYieldedToADeadLetterIsOnlyDelayedBelowItsLevel() {
-        displaceARetry(FeatureLevel.STRICT_RETRIES - 1);
+        displaceARetry(ReplayLevels.STRICT_RETRIES - 1);
         assertThat(pollAll()).containsExactly(1L, 3L);
     }
 
@@ -291,7 +292,7 @@ class BlockedElementsTest {
 
     @Test
     void deadLetterFollowsTheActiveElementBelowItsLevel() {
-        create(FeatureLevel.BLOCKED_ELEMENTS - 1, 10, DeliverySettings.UNSET);
+        create(ReplayLevels.BLOCKED_ELEMENTS - 1, 10, DeliverySettings.UNSET);
         offer("a", "a", "a");
         reject();
         grid.run(new DeliveryAction.AddDeadLetters("q", List.of(body("a")), "undecodable"));

@@ -18,6 +18,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -69,7 +70,7 @@ class CatalogTest {
     @Test
     void legacyDeadLetterQueueIsDeletedWithoutTombstone() {
         TestGrid grid = TestGrid.withSession();
-        grid.upgradeTo(FeatureLevel.BATCHES);
+        grid.upgradeTo(ReplayLevels.BATCHES);
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         QueueSettings letters = QueueSettings.of("q.dlq", "bytes");
         grid.run(new CatalogAction.CreateQueue(letters));
@@ -186,7 +187,7 @@ class CatalogTest {
     @Test
     void recreatedQueueStartsAtOneBelowItsLevel() {
         TestGrid old = TestGrid.withSession();
-        old.upgradeTo(FeatureLevel.CONTINUED_SEQUENCES - 1);
+        old.upgradeTo(ReplayLevels.CONTINUED_SEQUENCES - 1);
         old.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         old.run(offer("q", "a", "b"));
         old.run(deleteQueue(true));

@@ -10,6 +10,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +45,7 @@ class ClientLeasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.CLIENT_FAILOVER, FeatureLevel.LATEST})
+    @ValueSource(ints = {ReplayLevels.CLIENT_FAILOVER, FeatureLevel.LATEST})
     void theFourthCrashOfANodeCountsAnAttempt(int level) {
         start(level);
         for (int crash = 1; crash <= 4; crash++) {
@@ -75,7 +76,7 @@ class ClientLeasesTest {
 
     @Test
     void aLateCallHasNoEffectAtAnEarlierLevel() {
-        start(FeatureLevel.CLIENT_FAILOVER);
+        start(ReplayLevels.CLIENT_FAILOVER);
         for (int pause = 0; pause < 4; pause++) {
             grid.run(new DeliveryAction.Extend(expire(lease()), SECOND));
         }

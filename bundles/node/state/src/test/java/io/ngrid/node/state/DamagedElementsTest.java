@@ -19,7 +19,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -40,7 +40,7 @@ class DamagedElementsTest {
     private final TestGrid grid = TestGrid.withSession();
 
     private void create(DeliverySettings settings) {
-        grid.upgradeTo(FeatureLevel.DAMAGED_ELEMENTS);
+        grid.upgradeTo(ReplayLevels.DAMAGED_ELEMENTS);
         grid.run(new CatalogAction.CreateQueue(
                 new QueueSettings("q", "bytes", List.of(), 3, FullPolicy.REJECT).with(settings)));
     }
@@ -187,7 +187,7 @@ class DamagedElementsTest {
 
     @Test
     void nothingIsSetAsideBelowTheLevel() {
-        grid.upgradeTo(FeatureLevel.DAMAGED_ELEMENTS - 1);
+        grid.upgradeTo(ReplayLevels.DAMAGED_ELEMENTS - 1);
         grid.createQueue("q", 3, FullPolicy.REJECT);
         grid.run(TestGrid.offer("q", "a"));
         mark("q", 1, true);

@@ -14,7 +14,7 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +40,7 @@ class DeadLetterLimitTest {
 
     @BeforeEach
     void create() {
-        grid.upgradeTo(FeatureLevel.QUEUE_OPTIONS);
+        grid.upgradeTo(ReplayLevels.QUEUE_OPTIONS);
         grid.run(new CatalogAction.CreateQueue(limited("2")));
     }
 
@@ -136,6 +136,6 @@ class DeadLetterLimitTest {
                         new CatalogAction.CreateTemporary(
                                 QueueSettings.of("temporary:1", "bytes").with(queue.deliveries()), SECOND)))
                 .map(Action::level)
-                .containsOnly(FeatureLevel.QUEUE_OPTIONS);
+                .containsOnly(ReplayLevels.QUEUE_OPTIONS);
     }
 }

@@ -13,6 +13,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
@@ -186,7 +187,7 @@ class DeclarationsTest {
         }
         S given = with(kind, kind.table().defaults("o"), values);
         List<String> keys = List.copyOf(values.keySet());
-        if (grid.state.level() == FeatureLevel.FIRST) {
+        if (grid.state.level() == ReplayLevels.FIRST) {
             grid.upgradeTo(verb.equals("old") ? FeatureLevel.DECLARATIONS - 1 : FeatureLevel.DECLARATIONS);
         }
         switch (verb) {
@@ -272,7 +273,7 @@ class DeclarationsTest {
 
     @Test
     void olderObjectGetsTheKeysThatItsLevelLacked() {
-        grid.upgradeTo(FeatureLevel.DELIVERY_LIMITS - 1);
+        grid.upgradeTo(ReplayLevels.DELIVERY_LIMITS - 1);
         run(QUEUE, "old");
 
         run(QUEUE, "file a 1h in.flight.max=3");

@@ -19,6 +19,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +46,8 @@ class DeliveryModelTest {
         TestGrid grid = TestGrid.withSession();
         boolean withOperator = random.nextBoolean();
         int level = !withOperator
-                ? FeatureLevel.DELIVERIES
-                : random.nextBoolean() ? FeatureLevel.ELEMENTS : FeatureLevel.LATEST;
+                ? ReplayLevels.DELIVERIES
+                : random.nextBoolean() ? ReplayLevels.ELEMENTS : FeatureLevel.LATEST;
         grid.upgradeTo(level);
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
                 .with(new DeliverySettings(maxDeliveries, null, null, strict, null))));
@@ -57,7 +58,7 @@ class DeliveryModelTest {
             if (random.nextInt(40) == 0) {
                 grid.advance(random.nextInt(3) * 4_000 * MILLI);
                 boolean planned = random.nextBoolean();
-                model.noOp(grid.now(), planned && level >= FeatureLevel.PLANNED_TRANSFERS);
+                model.noOp(grid.now(), planned && level >= ReplayLevels.PLANNED_TRANSFERS);
                 grid.changeLeader(planned);
             }
             while (grid.state.nextDeadline() <= grid.now()) {

@@ -23,7 +23,7 @@ import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,7 +42,7 @@ class DeliveryTest {
 
     @BeforeEach
     void raise() {
-        grid.upgradeTo(FeatureLevel.DELIVERIES);
+        grid.upgradeTo(ReplayLevels.DELIVERIES);
     }
 
     private void create(@Nullable Duration ttl, @Nullable Long bytes, FullPolicy policy) {
@@ -246,13 +246,13 @@ class DeliveryTest {
     @Test
     void upgradeCreatesDeadLetterQueues() {
         TestGrid old = TestGrid.withSession();
-        old.upgradeTo(FeatureLevel.BATCHES);
+        old.upgradeTo(ReplayLevels.BATCHES);
         for (String name : List.of("a", "a.dlq", "b")) {
             old.run(new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")));
         }
         old.run(offer("a", "x", "y"));
         assertThat(old.run(new DeliveryAction.Receive("a", 1, SECOND))).isInstanceOf(Result.Failed.class);
-        old.upgradeTo(FeatureLevel.DELIVERIES);
+        old.upgradeTo(ReplayLevels.DELIVERIES);
         assertThat(old.state.queues().keySet()).contains("a.dlq2", "b.dlq");
         assertThat(old.state.queues().get("a").get().deadLetters()).isEqualTo("a.dlq2");
         assertThat(old.run(new DeliveryAction.Receive("a", 1, SECOND)).elements())
@@ -262,7 +262,7 @@ class DeliveryTest {
     @Test
     void aQueueThatAnOlderNodeHasNamedWithAFinalDotGetsAValidDeadLetterQueue() {
         TestGrid mixed = TestGrid.withSession();
-        mixed.upgradeTo(FeatureLevel.DELIVERIES);
+        mixed.upgradeTo(ReplayLevels.DELIVERIES);
         mixed.run(new CatalogAction.DefineQueue(QueueSettings.of("a.", "bytes"), false));
         assertThat(mixed.state.queues().keySet()).contains("a.", "a.-bed.dlq");
     }

@@ -19,7 +19,7 @@ import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Last errors [Q32], and the ages and blockers that monitoring shows [Q20]. */
 class DiagnosisTest {
     private static final long HOUR = 3_600_000_000_000L;
-    private static final int OLD_LEVEL = FeatureLevel.DIAGNOSIS - 1;
+    private static final int OLD_LEVEL = ReplayLevels.DIAGNOSIS - 1;
 
     private final TestGrid grid = TestGrid.withSession();
 
@@ -46,7 +46,7 @@ class DiagnosisTest {
     }
 
     private void create() {
-        create(FeatureLevel.DIAGNOSIS, DeliverySettings.UNSET);
+        create(ReplayLevels.DIAGNOSIS, DeliverySettings.UNSET);
     }
 
     @AfterEach
@@ -137,7 +137,7 @@ class DiagnosisTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {OLD_LEVEL, FeatureLevel.DIAGNOSIS})
+    @ValueSource(ints = {OLD_LEVEL, ReplayLevels.DIAGNOSIS})
     void aDeadLetterWhoseLeaseExpiredTakesOverTheLastError(int level) {
         create(level, DeliverySettings.UNSET.withMaxDeliveries(2));
         grid.run(TestGrid.offer("q", "a"));
@@ -158,7 +158,7 @@ class DiagnosisTest {
 
     @Test
     void aDeadLetterWhoseTimeToLiveExpiredTakesOverTheLastError() {
-        create(FeatureLevel.DIAGNOSIS, DeliverySettings.UNSET.withElementTtl(Duration.ofHours(2)));
+        create(ReplayLevels.DIAGNOSIS, DeliverySettings.UNSET.withElementTtl(Duration.ofHours(2)));
         grid.run(TestGrid.offer("q", "waiting", "ready"));
         fail("x".repeat(DeliveryAction.MAX_REASON), 3 * HOUR);
         fail("timeout", 0);
@@ -207,7 +207,7 @@ class DiagnosisTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {OLD_LEVEL, FeatureLevel.DIAGNOSIS})
+    @ValueSource(ints = {OLD_LEVEL, ReplayLevels.DIAGNOSIS})
     void scheduledElementsDoNotHideOneThatWaitsForARetry(int level) {
         create(level, DeliverySettings.UNSET);
         schedule(2_000, 24 * HOUR);
@@ -265,14 +265,14 @@ class DiagnosisTest {
         assertThat(item(4).isBlocked()).isTrue();
         assertThat(item(4).blockedBy()).isZero();
 
-        grid.upgradeTo(FeatureLevel.DIAGNOSIS);
+        grid.upgradeTo(ReplayLevels.DIAGNOSIS);
         assertThat(delayed(true)).containsExactly(2L, 4L);
         assertThat(delayed(false)).containsExactly(1L, 3L);
         assertThat(item(4).blockedBy()).isEqualTo(1);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {OLD_LEVEL, FeatureLevel.DIAGNOSIS})
+    @ValueSource(ints = {OLD_LEVEL, ReplayLevels.DIAGNOSIS})
     void rejectionsKeepTheirOldTextBelowTheLevel(int level) {
         create(level, DeliverySettings.UNSET);
         grid.run(TestGrid.offer("q", "a"));

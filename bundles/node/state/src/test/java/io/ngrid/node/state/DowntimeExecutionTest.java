@@ -6,7 +6,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class DowntimeExecutionTest {
 
     @Test
     void aLeaseKeepsTheTimeItHadLeftAndADelayEndsAfterTheGracePeriod() {
-        leaseForAMinute(FeatureLevel.DOWNTIME);
+        leaseForAMinute(ReplayLevels.DOWNTIME);
         grid.run(new QueueAction.OfferDelayed("q", List.of(TestGrid.bytes("b")), 3_600 * SECOND));
         grid.advance(20 * SECOND);
         bridge();
@@ -49,14 +49,14 @@ class DowntimeExecutionTest {
 
     @Test
     void belowItsLevelThePayloadIsIgnored() {
-        leaseForAMinute(FeatureLevel.DOWNTIME - 1);
+        leaseForAMinute(ReplayLevels.DOWNTIME - 1);
         bridge();
         assertThat(readyAfter(6)).isEqualTo(1);
     }
 
     @Test
     void aProducerThatRetriesAfterTheDowntimeIsStillDeduplicated() {
-        leaseForAMinute(FeatureLevel.DOWNTIME);
+        leaseForAMinute(ReplayLevels.DOWNTIME);
         grid.run(new CompositeAction.Idempotent("shop", 1, TestGrid.offer("q", "b")));
         bridge();
         grid.run(new CompositeAction.Idempotent("other", 1, TestGrid.offer("q", "c")));

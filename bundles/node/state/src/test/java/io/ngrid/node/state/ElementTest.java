@@ -24,6 +24,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +44,7 @@ class ElementTest {
 
     @BeforeEach
     void upgrade() {
-        grid.upgradeTo(FeatureLevel.ELEMENTS);
+        grid.upgradeTo(ReplayLevels.ELEMENTS);
     }
 
     @AfterEach

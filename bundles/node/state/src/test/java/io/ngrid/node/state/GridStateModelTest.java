@@ -11,8 +11,8 @@ import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -183,7 +183,7 @@ class GridStateModelTest {
         grid.createQueue("bounded", 5, FullPolicy.REJECT);
         grid.createQueue("dropping", 4, FullPolicy.DROP_OLDEST);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("map", "bytes", "bytes")));
-        grid.upgradeTo(FeatureLevel.BATCHES);
+        grid.upgradeTo(ReplayLevels.BATCHES);
         grid.apply(new Command.CloseSession(TestGrid.SESSION));
         return grid;
     }

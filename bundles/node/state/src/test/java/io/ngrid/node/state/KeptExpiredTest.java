@@ -13,7 +13,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +32,7 @@ class KeptExpiredTest {
 
     @BeforeEach
     void create() {
-        grid.upgradeTo(FeatureLevel.CONVENTIONS);
+        grid.upgradeTo(ReplayLevels.CONVENTIONS);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes").with(KEPT)));
     }
 

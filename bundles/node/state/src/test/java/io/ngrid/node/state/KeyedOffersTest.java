@@ -29,7 +29,7 @@ import io.ngrid.node.state.checkpoint.StateSummary;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -57,7 +57,7 @@ class KeyedOffersTest {
 
     @BeforeEach
     void createQueue() {
-        grid.upgradeTo(FeatureLevel.OFFER_OPTIONS);
+        grid.upgradeTo(ReplayLevels.OFFER_OPTIONS);
         grid.run(new CatalogAction.CreateQueue(
                 QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withDedupWindow(Duration.ofSeconds(60)))));
     }
@@ -98,7 +98,7 @@ class KeyedOffersTest {
 
     @Test
     void numberOfKeysIsNotLimitedOnceTheLeaderChecksTheBudget() {
-        grid.upgradeTo(FeatureLevel.MEMORY_BUDGET);
+        grid.upgradeTo(ReplayLevels.MEMORY_BUDGET);
         grid.setKeyCounters(LIMIT, LIMIT);
         assertThat(grid.run(deduplicated(1))).isEqualTo(new Result.Offered(Verdict.DONE, 1));
         assertThat(grid.run(ordered("a"))).isEqualTo(new Result.Offered(Verdict.DONE, 2));

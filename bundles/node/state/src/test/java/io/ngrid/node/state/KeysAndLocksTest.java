@@ -18,7 +18,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -41,7 +41,7 @@ class KeysAndLocksTest {
 
     @BeforeEach
     void upgrade() {
-        grid.upgradeTo(FeatureLevel.OFFER_OPTIONS);
+        grid.upgradeTo(ReplayLevels.OFFER_OPTIONS);
     }
 
     @AfterEach

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
@@ -20,7 +20,7 @@ class LockExecutionTest {
 
     @BeforeEach
     void upgrade() {
-        grid.upgradeTo(FeatureLevel.LOCKS);
+        grid.upgradeTo(ReplayLevels.LOCKS);
     }
 
     @Test
@@ -83,7 +83,7 @@ class LockExecutionTest {
 
     @Test
     void aBrokenLockIsNotRenewedAndIsFreeWhenItsLeaseEnds() throws IOException {
-        grid.upgradeTo(FeatureLevel.LOCK_BREAKING);
+        grid.upgradeTo(ReplayLevels.LOCK_BREAKING);
         acquire("l", 1, 60);
         long deadline = grid.state.locks().get("l").deadline();
 
@@ -106,7 +106,7 @@ class LockExecutionTest {
 
     @Test
     void aBreakAffectsNoOtherHolder() {
-        grid.upgradeTo(FeatureLevel.LOCK_BREAKING);
+        grid.upgradeTo(ReplayLevels.LOCK_BREAKING);
         acquire("l", 1, 1);
         grid.advance(2 * SECOND);
         assertThat(breakLock("l", LockAction.Break.ANY_HOLDER)).as("expired").isZero();

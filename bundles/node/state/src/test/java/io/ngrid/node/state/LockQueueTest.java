@@ -9,7 +9,7 @@ import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.lock.LockQueue;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -26,7 +26,7 @@ class LockQueueTest {
     /** Node 3 holds the lock, and nodes 1 and 2 wait. */
     @BeforeEach
     void contend() {
-        grid.upgradeTo(FeatureLevel.LOCK_QUEUES);
+        grid.upgradeTo(ReplayLevels.LOCK_QUEUES);
         grid.open(new UUID(0, 1), TestGrid.NODE_1, 1);
         grid.open(new UUID(0, 2), TestGrid.NODE_2, 1);
         grid.open(new UUID(0, 3), TestGrid.NODE_3, 1);

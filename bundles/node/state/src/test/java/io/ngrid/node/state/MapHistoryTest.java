@@ -12,7 +12,7 @@ import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.checkpoint.StateSummary;
 import io.ngrid.node.state.map.MapHistory;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -33,7 +33,7 @@ class MapHistoryTest {
 
     @BeforeEach
     void createMap() {
-        grid.upgradeTo(FeatureLevel.DELIVERIES);
+        grid.upgradeTo(ReplayLevels.DELIVERIES);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
     }
 

@@ -13,6 +13,7 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ class PlannedTransferTest {
 
     @Test
     void nothingRunsBelowItsLevel() throws IOException {
-        create(FeatureLevel.PLANNED_TRANSFERS - 1);
+        create(ReplayLevels.PLANNED_TRANSFERS - 1);
         startDeadlines();
         grid.changeLeader(true);
         assertThat(expiredAfter(4)).isEmpty();

@@ -11,7 +11,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -42,12 +42,12 @@ class ProvenanceTest {
 
     @Test
     void Q44_earlierSubscriptionsAndDeletionsHaveNoProvenance() {
-        grid.upgradeTo(FeatureLevel.TOPICS);
+        grid.upgradeTo(ReplayLevels.TOPICS);
         grid.run(new CatalogAction.CreateQueue(SETTINGS));
         grid.run(
                 new CatalogAction.CreateQueue(QueueSettings.of("t.old", "bytes").with(SOURCE)));
         grid.run(new CatalogAction.DeleteQueue("t.old", "", true));
-        grid.upgradeTo(FeatureLevel.PROVENANCE);
+        grid.upgradeTo(ReplayLevels.PROVENANCE);
 
         assertThat(queue().provenance()).isNull();
         assertThat(unsubscribe()).isEqualTo(DONE);
@@ -56,7 +56,7 @@ class ProvenanceTest {
 
     @Test
     void Q44_noClientDeletesOrTakesOverADeclaredSubscription() {
-        grid.upgradeTo(FeatureLevel.PROVENANCE);
+        grid.upgradeTo(ReplayLevels.PROVENANCE);
         grid.run(new CatalogAction.CreateQueue(SETTINGS));
 
         assertRejected(grid.run(new CatalogAction.CreateSubscription(SETTINGS, ANN)), Reason.OTHER_SETTINGS);
@@ -104,7 +104,7 @@ class ProvenanceTest {
     }
 
     private void subscribe() {
-        grid.upgradeTo(FeatureLevel.PROVENANCE);
+        grid.upgradeTo(ReplayLevels.PROVENANCE);
         assertThat(grid.run(new CatalogAction.CreateSubscription(SETTINGS, ANN)))
                 .isEqualTo(DONE);
     }

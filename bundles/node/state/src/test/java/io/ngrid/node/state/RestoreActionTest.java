@@ -13,7 +13,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.session.Producers;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,7 +28,7 @@ class RestoreActionTest {
 
     @BeforeEach
     void createQueue() {
-        grid.upgradeTo(FeatureLevel.FULL_RESTORE);
+        grid.upgradeTo(ReplayLevels.FULL_RESTORE);
         grid.run(new CatalogAction.CreateQueue(
                 QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withElementTtl(Duration.ofSeconds(1_000)))));
     }

@@ -12,7 +12,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,7 +34,7 @@ class RetryExpiryTest {
     @ParameterizedTest
     @EnumSource
     void expiredRetryIsDeadLetteredAndCanBeRedriven(Expires when) {
-        QueueCounts counts = expire(FeatureLevel.RETRY_EXPIRY, when);
+        QueueCounts counts = expire(ReplayLevels.RETRY_EXPIRY, when);
         assertThat(counts.dead()).isEqualTo(1);
         assertThat(counts.expired())
                 .as("the elements that no consumer attempted")
@@ -55,7 +55,7 @@ class RetryExpiryTest {
     @ParameterizedTest
     @EnumSource
     void previousLevelStillDropsTheElement(Expires when) {
-        QueueCounts counts = expire(FeatureLevel.RETRY_EXPIRY - 1, when);
+        QueueCounts counts = expire(ReplayLevels.RETRY_EXPIRY - 1, when);
         assertThat(counts.dead()).isZero();
         assertThat(counts.expired()).isEqualTo(3);
     }

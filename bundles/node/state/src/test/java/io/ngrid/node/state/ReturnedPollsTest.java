@@ -17,6 +17,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -78,7 +79,7 @@ class ReturnedPollsTest {
     void elementsReturnToTheirPositionsWithTheirOptions(int seed) throws IOException {
         Random random = new Random(seed);
         create(
-                FeatureLevel.RETURNED_POLLS,
+                ReplayLevels.RETURNED_POLLS,
                 seed % 2 == 0 ? DeliverySettings.UNSET : DeliverySettings.UNSET.withCapacityBytes(1L << 20));
         for (int i = 0; i < 40; i++) {
             OfferOptions options = OfferOptions.NONE;
@@ -99,7 +100,7 @@ class ReturnedPollsTest {
 
     @Test
     void attemptsAreKept() throws IOException {
-        create(FeatureLevel.RETURNED_POLLS, DeliverySettings.UNSET);
+        create(ReplayLevels.RETURNED_POLLS, DeliverySettings.UNSET);
         offer(OfferOptions.NONE);
         Result.Received first = (Result.Received) grid.run(new DeliveryAction.Receive("q", 1, 1_000_000_000L));
         grid.run(new DeliveryAction.Nack(new DeliveryRef("q", first.queue(), 1, first.receipt()), 0, true, ""));
@@ -113,7 +114,7 @@ class ReturnedPollsTest {
 
     @Test
     void deadLettersStayDeadLetters() throws IOException {
-        create(FeatureLevel.RETURNED_POLLS, DeliverySettings.UNSET);
+        create(ReplayLevels.RETURNED_POLLS, DeliverySettings.UNSET);
         grid.run(new DeliveryAction.AddDeadLetters("q", List.of(new byte[1], new byte[2]), "failed"));
         List<Long> polled = poll("q.dlq", 9);
 
@@ -146,7 +147,7 @@ class ReturnedPollsTest {
 
     @Test
     void aResultBelowTheLevelHasNoOptions() {
-        create(FeatureLevel.RETURNED_POLLS - 1, DeliverySettings.UNSET);
+        create(ReplayLevels.RETURNED_POLLS - 1, DeliverySettings.UNSET);
         offer(OfferOptions.NONE.withPriority(9));
 
         assertThat(((Result.Polled) grid.run(new QueueAction.Poll("q", 1))).options())

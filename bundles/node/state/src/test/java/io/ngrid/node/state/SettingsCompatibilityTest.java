@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class SettingsCompatibilityTest {
                                 new DeliverySettings(1, hour, 1L, false, "b", hour),
                                 new DeliverySettings(1, hour, 1L, true, "b", hour))
                         .map(requested -> SettingsCompatibility.difference(
-                                existing, existing.with(requested), FeatureLevel.DIAGNOSIS - 1)))
+                                existing, existing.with(requested), ReplayLevels.DIAGNOSIS - 1)))
                 .containsExactly(
                         "queue q exists with max.deliveries = 1, but the request has 2",
                         "queue q exists with element.ttl = PT1H, but the request has PT24H",

@@ -15,7 +15,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,11 +70,11 @@ class StoredReasonsTest {
 
     @Test
     void reasonsFromBeforeTheLevelStayOnTheHeapAndAreListedWithTheStoredOnes() throws IOException {
-        create(FeatureLevel.COMPACT_STATE - 1);
+        create(ReplayLevels.COMPACT_STATE - 1);
         reject("old");
         assertThat(storedReasons()).isEmpty();
 
-        grid.upgradeTo(FeatureLevel.COMPACT_STATE);
+        grid.upgradeTo(ReplayLevels.COMPACT_STATE);
         reject("Grüße €");
         reject("");
         grid.run(new DeliveryAction.AddDeadLetters("q", List.of(new byte[1], new byte[1]), "added"));
@@ -86,7 +86,7 @@ class StoredReasonsTest {
 
     @Test
     void theLengthOfAStoredReasonDoesNotAffectTheHeap() {
-        create(FeatureLevel.COMPACT_STATE);
+        create(ReplayLevels.COMPACT_STATE);
         reject("short");
         reject("short");
         long two = letters().memoryBytes();
@@ -98,7 +98,7 @@ class StoredReasonsTest {
 
     @Test
     void reasonStaysWhileItsDeadLetterIsDeliveredAndIsReleasedByTheAcknowledgement() {
-        create(FeatureLevel.COMPACT_STATE);
+        create(ReplayLevels.COMPACT_STATE);
         reject("first");
         grid.run(new DeliveryAction.Nack(receive("q.dlq"), 0, true, "second"));
         DeliveryRef delivery = receive("q.dlq");
@@ -120,7 +120,7 @@ class StoredReasonsTest {
     @ParameterizedTest
     @MethodSource("removals")
     void removalReleasesTheReasonAndItsNumberIsNotReused(Action removal) throws IOException {
-        create(FeatureLevel.COMPACT_STATE);
+        create(ReplayLevels.COMPACT_STATE);
         reject("first");
         grid.run(removal);
         assertThat(storedReasons()).isEmpty();
@@ -133,7 +133,7 @@ class StoredReasonsTest {
 
     @Test
     void deletingTheQueueReleasesItsReasons() {
-        create(FeatureLevel.COMPACT_STATE);
+        create(ReplayLevels.COMPACT_STATE);
         reject("first");
         grid.run(new CatalogAction.DeleteQueue("q", "q.dlq", true));
         assertThat(grid.bodies.references()).isEmpty();
@@ -141,7 +141,7 @@ class StoredReasonsTest {
 
     @Test
     void deletingTheQueueFreesTheMemoryOfItsDeadLetters() {
-        create(FeatureLevel.COMPACT_STATE);
+        create(ReplayLevels.COMPACT_STATE);
         while (letters().memoryBytes() <= QueueMemory.SMALL_BYTES) {
             reject("reason");
         }

@@ -23,6 +23,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -98,7 +99,7 @@ class TopicsTest {
     @Test
     void Q36_leavesTheCountAloneWhileOlderNodesShareTheState() {
         TestGrid old = TestGrid.withSession();
-        old.upgradeTo(FeatureLevel.UNROUTED_COUNT - 1);
+        old.upgradeTo(ReplayLevels.UNROUTED_COUNT - 1);
         old.run(new CatalogAction.CreateQueue(QueueSettings.of(TOPIC, "bytes")));
         old.run(TestGrid.offer(TOPIC, "a"));
 

@@ -2,7 +2,6 @@ package io.ngrid.management.findings;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.Finding;
@@ -28,8 +27,7 @@ public final class DamageFindings {
 
     private DamageFindings() {}
 
-    static List<Finding> of(
-            @Nullable NodeId leader, int featureLevel, Collection<NodeReport> reports, List<NodeSummary> nodes) {
+    static List<Finding> of(@Nullable NodeId leader, Collection<NodeReport> reports, List<NodeSummary> nodes) {
         Integrity cluster = ofLeader(leader, reports);
         List<String> keepers = reports.stream()
                 .filter(report -> !report.keptFiles().isEmpty())
@@ -41,13 +39,8 @@ public final class DamageFindings {
                         Integrity.Element::queue,
                         TreeMap::new,
                         Collectors.mapping(Integrity.Element::sequence, Collectors.toList())))
-                .forEach((queue, sequences) -> found.add(lost(
-                        queue,
-                        sequences,
-                        cluster,
-                        unasked(cluster, nodes),
-                        keepers,
-                        featureLevel >= FeatureLevel.DAMAGED_ELEMENTS)));
+                .forEach((queue, sequences) ->
+                        found.add(lost(queue, sequences, cluster, unasked(cluster, nodes), keepers)));
         for (NodeReport report : reports) {
             Integrity integrity = report.integrity();
             // Every node misses the lost elements, which have their own finding.
@@ -82,23 +75,18 @@ public final class DamageFindings {
     }
 
     private static Finding lost(
-            String queue,
-            List<Long> sequences,
-            Integrity cluster,
-            List<String> unasked,
-            List<String> keepers,
-            boolean setAside) {
+            String queue, List<Long> sequences, Integrity cluster, List<String> unasked, List<String> keepers) {
         DamagedElements elements = new DamagedElements(sequences.size(), unasked);
         boolean complete = cluster.lost().size() >= cluster.lostElements();
         String listed =
                 sequences.stream().limit(MAX_SEQUENCES).map(String::valueOf).collect(Collectors.joining(", "));
-        String command = setAside && (sequences.size() > 1 || !complete)
+        String command = sequences.size() > 1 || !complete
                 ? "ngrid:element-delete-damaged " + queue
                 : "ngrid:element-delete " + queue + " " + sequences.get(0);
         String recover = unasked.isEmpty()
                 ? "If a file was moved away, move it back"
                 : "Start or reconnect " + String.join(", ", unasked) + ", or return a file that was moved away";
-        String meanwhile = (setAside ? "Until then, a strict queue and the element's ordering key wait. " : "")
+        String meanwhile = "Until then, a strict queue and the element's ordering key wait. "
                 + (keepers.isEmpty()
                         ? ""
                         : "The kept files of " + String.join(", ", keepers)

@@ -67,7 +67,7 @@ public final class Findings {
         }
         Collection<NodeReport> current = new TreeMap<>(Summaries.currentReports(status, reports)).values();
         found.addAll(ImpairmentFindings.of(current));
-        found.addAll(DamageFindings.of(status.leader(), status.featureLevel(), current, nodes));
+        found.addAll(DamageFindings.of(status.leader(), current, nodes));
         found.addAll(BackupFindings.of(status, nodes));
         found.addAll(ReportedFindings.of(status.node().value(), conditions, nodes.size()));
         found.addAll(ConventionFindings.of(status, current, consumers));

@@ -1,6 +1,5 @@
 package io.ngrid.management.jmx;
 
-import io.ngrid.api.DeadLetter;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferResult;
@@ -10,7 +9,6 @@ import io.ngrid.management.ElementPageInfo;
 import io.ngrid.management.OfferInfo;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.SearchInfo;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Management;
@@ -324,13 +322,7 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     @Override
     public String showDeadLetters(long fromSequence) {
-        if (management.monitoring().status().featureLevel() >= FeatureLevel.ELEMENTS) {
-            return showElements(ElementState.DEAD.name(), fromSequence);
-        }
-        List<DeadLetter> letters = operation(() -> queues().deadLetters(name, fromSequence, PAGE + 1));
-        return Dialog.page(
-                letters.stream().limit(PAGE).map(Lines::of).toList(),
-                letters.size() > PAGE ? letters.get(PAGE).sequence() : -1);
+        return showElements(ElementState.DEAD.name(), fromSequence);
     }
 
     @Override

@@ -78,7 +78,7 @@ public record PolicyService(NodeView view, Gateways gateways, Audit audit) imple
 
     private static Optional<Change> change(
             GatewayNode node, QueueView queue, QueueSettings before, Policy policy, boolean named) {
-        QueueSettings after = policy.applyTo(before, node.featureLevel());
+        QueueSettings after = policy.applyTo(before);
         if (after.equals(before)) {
             return Optional.empty();
         }

@@ -3,12 +3,10 @@ package io.ngrid.management.operations;
 import io.ngrid.api.NGridException;
 import io.ngrid.management.findings.DamageFindings;
 import io.ngrid.management.status.Summaries;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Optional;
@@ -20,16 +18,8 @@ record QueueDamage(NodeView view, String queue) {
         return counted(view.damagedElements(queue).size());
     }
 
-    /** Below feature level 13, nothing is set aside, and only the leader's report has the element. */
     Optional<DamagedElements> one(long sequence) {
-        NodeStatus status = view.status();
-        String letters =
-                status.queue(queue).map(each -> each.deliveries().deadLetters()).orElse("");
-        boolean damaged = status.featureLevel() >= FeatureLevel.DAMAGED_ELEMENTS
-                ? view.damagedElements(queue).stream().anyMatch(element -> element.sequence() == sequence)
-                : ofLeader().lost().stream()
-                        .anyMatch(element -> element.sequence() == sequence
-                                && List.of(queue, letters).contains(element.queue()));
+        boolean damaged = view.damagedElements(queue).stream().anyMatch(element -> element.sequence() == sequence);
         return damaged ? Optional.of(counted(1)) : Optional.empty();
     }
 

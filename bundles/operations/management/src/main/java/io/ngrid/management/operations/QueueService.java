@@ -16,7 +16,6 @@ import io.ngrid.management.content.BrowsingCodec;
 import io.ngrid.management.content.Catalog;
 import io.ngrid.management.content.Contents;
 import io.ngrid.management.content.ElementViews;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
@@ -185,14 +184,7 @@ public final class QueueService implements QueueOperations {
                 queue,
                 () -> {
                     byte[] body = Contents.encode("queue " + queue, settings.codec(), text);
-                    DistributedQueue<byte[]> handle = catalog.open(settings);
-                    if (options.isEmpty()
-                            && view.status().featureLevel()
-                                    < FeatureLevel.OFFER_OPTIONS) { // older levels report no sequence
-                        return new OfferResult(
-                                handle.offer(body) ? OfferResult.Status.ADDED : OfferResult.Status.FULL, -1);
-                    }
-                    return handle.offer(body, parsed);
+                    return catalog.open(settings).offer(body, parsed);
                 },
                 result -> switch (result.status()) {
                     case ADDED -> "offered";

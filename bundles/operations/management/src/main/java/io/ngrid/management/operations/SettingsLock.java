@@ -3,7 +3,6 @@ package io.ngrid.management.operations;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,15 +29,8 @@ public record SettingsLock(NodeView view, Duration timeout) {
 
     public <T> T run(Supplier<T> change) {
         DistributedLock lock = view.managedNode().lock(NAME, DistributedLock.DEFAULT_LEASE);
-        Optional<HeldLock> acquired;
-        try {
-            acquired = lock.tryAcquire(); // unlike a wait, this reports an unavailable cluster within operation.timeout
-        } catch (NotExecutedException e) {
-            if (e.getClass() == NotExecutedException.class && lacksLocks()) {
-                return change.get();
-            }
-            throw e;
-        }
+        // Unlike a wait, this reports an unavailable cluster within operation.timeout.
+        Optional<HeldLock> acquired = lock.tryAcquire();
         try (HeldLock held = acquired.isPresent() ? acquired.get() : await(lock)) {
             awaitApplied(held);
             return change.get();
@@ -46,10 +38,6 @@ public record SettingsLock(NodeView view, Duration timeout) {
             Thread.currentThread().interrupt();
             throw new NotExecutedException("not executed: interrupted", e);
         }
-    }
-
-    private boolean lacksLocks() {
-        return view.node().canServe() && view.statusNow().featureLevel() < FeatureLevel.LOCKS;
     }
 
     private HeldLock await(DistributedLock lock) throws InterruptedException {

@@ -45,7 +45,7 @@ public final class SettingsText {
             // A queue without a topic shows an empty one, so that value ends a subscription.
             Object value = text.isEmpty() && setting.key().equals("topic") ? null : setting.parse(text);
             // Forms submit defaults too. Leaving a newer setting unset allows other changes below its feature level.
-            if (setting.level() <= FeatureLevel.DELIVERIES || !Objects.equals(value, setting.effective(current))) {
+            if (setting.level() <= FeatureLevel.OLDEST_SERVED || !Objects.equals(value, setting.effective(current))) {
                 next = setting.with(next, value);
             }
         }

@@ -1,20 +1,17 @@
 package io.ngrid.node.client.lock;
 
 import io.ngrid.api.NGridException;
-import io.ngrid.api.Names;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.Failures;
-import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.spi.Backoff;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.Uninterruptibly;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -120,8 +117,7 @@ final class Acquisition {
     /** Runs on the thread that has just sent the release. */
     private void sendBehindRelease() {
         try {
-            LockAction request =
-                    runtime.client.level() >= FeatureLevel.LOCK_QUEUES ? new LockAction.Await(action, true) : action;
+            LockAction request = new LockAction.Await(action, true);
             LockState before = runtime.waiters.current(action.lock());
             long at = runtime.leaseClock.getAsLong();
             sentBehindRelease.complete(
@@ -199,8 +195,7 @@ final class Acquisition {
 
     /** The last attempt takes a reserved lock, because an empty result means that the lock has a holder. */
     private LockAction request(boolean last) {
-        boolean queues =
-                turn != null && runtime.client.level() >= FeatureLevel.LOCK_QUEUES && (!last || turn.isAlone());
+        boolean queues = turn != null && (!last || turn.isAlone());
         return queues ? new LockAction.Await(action, !last) : action;
     }
 
@@ -221,28 +216,10 @@ final class Acquisition {
         if (cancelled.getAsBoolean()) {
             throw LockScope.closed(action.lock());
         }
-        Failures.requireLevel(runtime.client, runtime.client.level(), FeatureLevel.LOCKS, "locks");
-        LockNames.requireLevel(runtime.client, action.lock());
-    }
-
-    /** A leader below the level would accept the name, so a node that has just started must learn the level first. */
-    private void checkNameOnceLevelIsKnown() throws InterruptedException, Outage {
-        if (runtime.client.level() == GridClient.UNKNOWN && !Names.isSimple(action.lock())) {
-            try {
-                await(send(() -> runtime.client.readIndex(runtime.timeoutNanos)));
-            } catch (Outage outage) {
-                throw outage.error instanceof OutcomeUnknownException
-                        ? new Outage(new NotExecutedException(
-                                "not executed: this node could not read the cluster's feature level", outage.error))
-                        : outage;
-            }
-            checkAllowed();
-        }
     }
 
     /** Repeats a grant that arrives late, as after an election, because the caller would lose it almost at once. */
     private Result.Locked attempt(LockAction request, @Nullable Sent first) throws InterruptedException, Outage {
-        checkNameOnceLevelIsKnown();
         long deadline = Waits.deadline(runtime.timeoutNanos);
         for (Sent sent = first; ; sent = null) {
             sentAt = sent == null ? runtime.leaseClock.getAsLong() : sent.at;

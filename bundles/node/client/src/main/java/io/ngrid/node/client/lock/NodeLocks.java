@@ -8,7 +8,6 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -134,8 +133,6 @@ public final class NodeLocks {
                     "a token of " + token + " is not allowed: give the holder's token, or 0 for any holder");
         }
         GridClient client = runtime.client;
-        Failures.requireLevel(client, client.level(), FeatureLevel.LOCK_BREAKING, "breaking a lock");
-        LockNames.requireLevel(client, name);
         Result.Locked broken = Failures.expect(
                 Result.Locked.class,
                 ClusterCalls.write(client, new LockAction.Break(name, token), runtime.timeoutNanos));
@@ -151,7 +148,6 @@ public final class NodeLocks {
      */
     public long acquireUnrenewed(String name, String owner) {
         GridClient client = runtime.client;
-        Failures.requireLevel(client, client.level(), FeatureLevel.LOCKS, "a lock");
         LockAction acquire = new LockAction.Acquire(name, UUID.randomUUID(), owner, LockAction.MAX_LEASE_NANOS);
         LongSupplier attempt =
                 () -> Failures.expect(Result.Locked.class, ClusterCalls.write(client, acquire, runtime.timeoutNanos))

@@ -13,7 +13,6 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +52,7 @@ public final class ClusterLeases implements EntryLeases {
 
     @Override
     public String awaitClusterId() {
-        if (clusterId().isEmpty() || client.level() == GridClient.UNKNOWN) { // the level decides on an owner
+        if (clusterId().isEmpty()) {
             ClusterCalls.catchUp(client, timeoutNanos);
         }
         return clusterId();
@@ -61,7 +60,7 @@ public final class ClusterLeases implements EntryLeases {
 
     @Override
     public boolean supportsOwners() {
-        return client.level() >= FeatureLevel.ENTRY_OWNERS;
+        return true;
     }
 
     @Override
@@ -71,9 +70,6 @@ public final class ClusterLeases implements EntryLeases {
 
     @Override
     public long put(String map, Lease lease, byte[] value, @Nullable Owner owner) {
-        if (lease.version() == ANY_VERSION) {
-            Failures.requireLevel(client, client.level(), FeatureLevel.COORDINATION, "held entries");
-        }
         return version(lease, ClusterCalls.write(client, hold(map, lease, value, owner), timeoutNanos));
     }
 

@@ -29,7 +29,6 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.held.EntryOwner;
 import io.ngrid.spi.view.Audit;
@@ -179,13 +178,13 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean replaceIfVersion(K key, long version, V value, Expiry expiry) {
-        return calls.write(Result.Previous.class, expiring(putIfVersion(key, version, value), expiry))
+        return calls.write(Result.Previous.class, OptionActions.put(putIfVersion(key, version, value), expiry))
                 .done();
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value, Expiry expiry) {
-        return previousValue(calls.write(expiring(putAction(key, value, MapAction.Condition.ABSENT), expiry)));
+        return previousValue(calls.write(OptionActions.put(putAction(key, value, MapAction.Condition.ABSENT), expiry)));
     }
 
     @Override
@@ -196,7 +195,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         Objects.requireNonNull(expiry, "expiry");
         return update(
                 payloads.encodeKey(key),
-                put -> expiring(put, expiry),
+                put -> OptionActions.put(put, expiry),
                 current -> current == null ? value : function.apply(current, value));
     }
 
@@ -212,16 +211,10 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return new MapAction.Put(name, put.key(), put.value(), condition, version);
     }
 
-    private Action expiring(MapAction.Put put, Expiry expiry) {
-        Failures.requireLevel(client, calls.level(), FeatureLevel.MAP_EXPIRY, "conditional writes with a time to live");
-        return OptionActions.put(put, expiry);
-    }
-
     @Override
     public @Nullable V put(K key, V value, Duration ttl) {
         MapAction.Put put = putAction(key, value, MapAction.Condition.ALWAYS);
         long nanos = DurationLimits.ttl(ttl);
-        Failures.requireLevel(client, calls.level(), "values with a time to live");
         return previousValue(calls.write(new MapAction.PutWithTtl(put, nanos)));
     }
 
@@ -353,7 +346,6 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public long addAndGet(K key, long delta, Expiry expiry) {
         MapAction.Add add = OptionActions.add(addition(() -> payloads.encodeKey(key), delta, expiry));
-        Failures.requireLevel(client, calls.level(), add.level(), "counters");
         return calls.write(Result.Count.class, add).value();
     }
 
@@ -373,7 +365,6 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     public boolean touch(K key, Duration ttl) {
         Action touch = new MapAction.Touch(
                 name, List.of(new Lease(payloads.encodeKey(key), EntryLeases.ANY_VERSION, DurationLimits.ttl(ttl))));
-        Failures.requireLevel(client, calls.level(), touch.level(), "touch");
         return calls.write(Result.Touched.class, touch).missed().isEmpty();
     }
 
@@ -706,10 +697,10 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return new MapAction.Put(name, encoded, payloads.encodeValue(value, encoded), condition, 0);
     }
 
-    /** Encodes for a given feature level of the keys. The cluster's level is at least that. */
+    /** Encodes for a given feature level of the keys. */
     private MapAction.Put putAction(K key, V value, MapAction.Condition condition, int keyLevel) {
         byte[] encoded = payloads.encodeKey(key, keyLevel);
-        byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, calls.currentLevel()));
+        byte[] bytes = payloads.encodeValue(value, encoded, calls.level());
         return new MapAction.Put(name, encoded, bytes, condition, 0);
     }
 

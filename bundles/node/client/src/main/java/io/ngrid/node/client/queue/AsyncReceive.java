@@ -26,7 +26,6 @@ final class AsyncReceive<E> {
     private final ClusterCalls calls;
     private final LongSupplier leaseClock;
     private final DeliveryAction.Leasing action;
-    private final String feature;
     private final long deadline;
 
     /** Holds the latest request until it is withdrawn. */
@@ -34,19 +33,16 @@ final class AsyncReceive<E> {
 
     private volatile boolean stopped;
 
-    /** @param feature names the call in the error if the feature level is too low */
     AsyncReceive(
             QueueReceiver<E> receiver,
             ClusterCalls calls,
             LongSupplier leaseClock,
             DeliveryAction.Leasing action,
-            String feature,
             long waitNanos) {
         this.receiver = receiver;
         this.calls = calls;
         this.leaseClock = leaseClock;
         this.action = action;
-        this.feature = feature;
         this.deadline = System.nanoTime() + Math.max(0, waitNanos);
     }
 
@@ -82,7 +78,6 @@ final class AsyncReceive<E> {
         latest = request; // first, because the result can start the next request before this call returns
         Operation<WriteResult, Boolean> started = calls.writeAsync(
                 action instanceof DeliveryAction.Receive receive ? receiver.limited(receive) : action,
-                feature,
                 waitNanos,
                 response -> {
                     onResult(response, calledAt);

@@ -26,7 +26,6 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.Settlement;
 import java.time.Duration;
@@ -295,7 +294,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
             case ACK, REJECT, FAIL, RELEASE -> null;
         };
         long delay = DurationLimits.delay(settlement.delay());
-        if (cause != null && client.level() >= FeatureLevel.CLIENT_FAILOVER) {
+        if (cause != null) {
             handling.end(System.nanoTime(), false);
             return ClusterCalls.writeInternal(
                     client, new DeliveryAction.Abandon(id, cause, delay), nanos, this::settled);

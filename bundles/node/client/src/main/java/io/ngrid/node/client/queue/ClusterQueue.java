@@ -158,7 +158,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean offerAll(Collection<? extends E> elements) {
-        List<byte[]> bodies = encodeAll(elements, calls.level());
+        List<byte[]> bodies = encodeAll(elements);
         return bodies.isEmpty() || write(new QueueAction.Offer(name, bodies));
     }
 
@@ -188,22 +188,20 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E element) {
-        return sendAsync(selected(offerAction(element, calls.currentLevel())), false, ClusterQueue::added);
+        return sendAsync(offerAction(element), ClusterQueue::added);
     }
 
     @Override
     public CompletableFuture<Boolean> offerAllAsync(Collection<? extends E> elements) {
-        List<byte[]> bodies = encodeAll(elements, calls.currentLevel());
+        List<byte[]> bodies = encodeAll(elements);
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : sendAsync(selected(new QueueAction.Offer(name, bodies)), false, ClusterQueue::added);
+                : sendAsync(selected(new QueueAction.Offer(name, bodies)), ClusterQueue::added);
     }
 
     @Override
     public boolean offerAll(Collection<? extends E> elements, OperationId id) {
-        int level = calls.level();
-        Failures.requireLevel(client, level, "offers with an operation ID");
-        List<byte[]> bodies = encodeAll(elements, level);
+        List<byte[]> bodies = encodeAll(elements);
         if (bodies.isEmpty()) {
             throw new IllegalArgumentException(
                     "no elements for " + id + ": an operation with an ID must offer at least one element");
@@ -217,12 +215,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public boolean offerDelayed(E element, Duration delay) {
         long nanos = DurationLimits.delay(delay);
-        int level = calls.level();
-        QueueAction.Offer offer = offerAction(element, level);
+        QueueAction.Offer offer = plainOffer(element);
         if (nanos == 0) {
             return write(offer);
         }
-        Failures.requireLevel(client, level, "delayed offers");
         return write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos));
     }
 
@@ -234,25 +230,18 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public OfferResult offer(E element, OfferOptions options) {
-        return OptionActions.result(send(selected(offerWith(element, options, calls.level()))));
+        return OptionActions.result(send(selected(offerWith(element, options))));
     }
 
-    /**
-     * This call needs a feature level, because an older leader would repeatedly wake an offer that is too large for
-     * the free capacity.
-     */
     @Override
     public OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException {
-        int level = calls.levelInterruptibly();
-        Failures.requireLevel(client, level, FeatureLevel.LARGE_STEPS, "offers with options that wait for capacity");
         return OptionActions.result(
-                sendWithin(selected(offerWith(element, options, level)), DurationLimits.saturatedNanos(timeout)));
+                sendWithin(selected(offerWith(element, options)), DurationLimits.saturatedNanos(timeout)));
     }
 
     @Override
     public CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
-        Action offer = selected(offerWith(element, options, client.level()));
-        return sendAsync(offer, offer.level() >= FeatureLevel.PRIORITIES, OptionActions::result);
+        return sendAsync(selected(offerWith(element, options)), OptionActions::result);
     }
 
     @Override
@@ -264,10 +253,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (elements.isEmpty()) {
             return List.of();
         }
-        int level = calls.level();
-        Failures.requireLevel(client, level, FeatureLevel.LARGE_STEPS, "batches with options per element");
         CompositeAction.OfferEach batch = OptionActions.batch(elements.stream()
-                .map(element -> offerWith(element, options.apply(Objects.requireNonNull(element, "element")), level))
+                .map(element -> offerWith(element, options.apply(Objects.requireNonNull(element, "element"))))
                 .toList());
         return OptionActions.results(batch, send(selected(batch)));
     }
@@ -283,16 +270,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean cancel(long sequence) {
-        Failures.requireLevel(client, calls.level(), FeatureLevel.OFFER_OPTIONS, "cancelling");
         return calls.write(new ElementAction.Cancel(name, sequence)).flag();
     }
 
-    private QueueAction.OfferWith offerWith(E element, OfferOptions options, int level) {
-        Failures.requireLevel(client, level, FeatureLevel.OFFER_OPTIONS, "offer options");
-        QueueAction.OfferWith offer = OptionActions.offer(
-                name, payload(element, FeatureLevel.OFFER_OPTIONS), Objects.requireNonNull(options, "options"));
-        Failures.requireLevel(client, level, offer.level(), OptionActions.PRIORITIES);
-        return offer;
+    private QueueAction.OfferWith offerWith(E element, OfferOptions options) {
+        return OptionActions.offer(name, payload(element, calls.level()), Objects.requireNonNull(options, "options"));
     }
 
     private byte[] payload(E element, int level) {
@@ -323,17 +305,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return trace == null ? writeWithin(offer, nanos) : trace.run(offer, traced -> writeWithin(traced, nanos));
     }
 
-    private <T> CompletableFuture<T> sendAsync(Action offer, boolean checkLevel, Function<WriteResult, T> mapping) {
+    private <T> CompletableFuture<T> sendAsync(Action offer, Function<WriteResult, T> mapping) {
         SendTrace trace = SendTrace.start(offer, client);
         return trace == null
-                ? writeAsync(offer, checkLevel, mapping)
-                : trace.runAsync(() -> writeAsync(trace.addTo(offer), checkLevel, trace.endingBefore(mapping)));
-    }
-
-    private <T> CompletableFuture<T> writeAsync(Action offer, boolean checkLevel, Function<WriteResult, T> mapping) {
-        return checkLevel
-                ? calls.writeAsync(offer, OptionActions.PRIORITIES, 0, mapping)
-                : calls.writeAsync(offer, mapping);
+                ? calls.writeAsync(offer, mapping)
+                : trace.runAsync(() -> calls.writeAsync(trace.addTo(offer), trace.endingBefore(mapping)));
     }
 
     /**
@@ -347,15 +323,15 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private Action offerAction(E element) {
-        return selected(offerAction(element, calls.level()));
+        return selected(plainOffer(element));
     }
 
-    private QueueAction.Offer offerAction(E element, int level) {
-        return new QueueAction.Offer(name, List.of(Envelope.plain(payload(element, level))));
+    private QueueAction.Offer plainOffer(E element) {
+        return new QueueAction.Offer(name, List.of(Envelope.plain(payload(element, calls.level()))));
     }
 
-    private List<byte[]> encodeAll(Collection<? extends E> elements, int level) {
-        List<byte[]> bodies = Payloads.encodeAll(codec, elements, level, "an element");
+    private List<byte[]> encodeAll(Collection<? extends E> elements) {
+        List<byte[]> bodies = Payloads.encodeAll(codec, elements, calls.level(), "an element");
         bodies.replaceAll(Envelope::plain);
         return bodies;
     }
@@ -526,11 +502,13 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public int drainTo(Collection<? super E> target, int max) {
         Objects.requireNonNull(target, "target");
         checkNotSelf(target, "a queue cannot be drained into itself");
-        long available = max <= 0 ? 0 : drainable();
+        long available = max <= 0
+                ? 0
+                : calls.read(Answer.Count.class, new Query.Drainable(name)).value();
         int initialSize = (int) Math.min(Math.max(0, max), available);
         // A small drain needs no bounds. Neither does that of a queue in which elements wait for their key,
         // because the range of the ready elements excludes those.
-        if (initialSize <= QueueDrain.BATCH || (hasDrainable() && sizeAsLong() < available)) {
+        if (initialSize <= QueueDrain.BATCH || sizeAsLong() < available) {
             return initialSize == 0 ? 0 : new QueueDrain<>(name, this::take, drainSize, target).run(initialSize);
         }
         QueueBounds bounds = new QueueBounds(name, calls);
@@ -541,16 +519,6 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                         drainSize,
                         target)
                 .run(initialSize);
-    }
-
-    private long drainable() {
-        return hasDrainable()
-                ? calls.read(Answer.Count.class, new Query.Drainable(name)).value()
-                : sizeAsLong();
-    }
-
-    private boolean hasDrainable() {
-        return calls.level() >= FeatureLevel.BLOCKED_ELEMENTS;
     }
 
     private QueueDrain.Taken<E> take(int max) {
@@ -687,10 +655,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private Query nextPage(GridClient.ReadResult page, int max) {
         int last = page.bodies().size() - 1;
         long sequence = page.sequences().get(last);
-        return calls.level() < FeatureLevel.PRIORITIES
-                ? new Query.BrowseFrom(name, sequence + 1, max)
-                : new Query.BrowseAfter(
-                        name, Envelope.of(page.bodies().get(last)).priority(), sequence, max);
+        return new Query.BrowseAfter(name, Envelope.of(page.bodies().get(last)).priority(), sequence, max);
     }
 
     private List<E> decoded(GridClient.ReadResult page) {
@@ -737,8 +702,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (capacity == Long.MAX_VALUE) {
             return Integer.MAX_VALUE;
         }
-        long storedCount = calls.level() >= FeatureLevel.DELIVERIES ? storedCount() : queue.size();
-        return saturated(Math.max(0, capacity - storedCount));
+        return saturated(Math.max(0, capacity - storedCount()));
     }
 
     @Override

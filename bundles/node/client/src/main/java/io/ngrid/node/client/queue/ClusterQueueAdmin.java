@@ -14,7 +14,6 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.LabelledScan;
 import io.ngrid.spi.view.Audit;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +31,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
     @Override
     public ElementPage<E> list(ElementState state, long fromSequence, int max) {
         Objects.requireNonNull(state, "state");
-        return page(next -> read(state, next, max), element -> true, fromSequence, max);
+        return page(next -> read(state, next, max), fromSequence, max);
     }
 
     @Override
@@ -46,20 +44,11 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
         return listDelayed(false, fromSequence, max);
     }
 
-    /** An older leader sends both kinds. */
     private ElementPage<E> listDelayed(boolean blocked, long fromSequence, int max) {
-        boolean leaderFilters = calls.level() >= FeatureLevel.DIAGNOSIS;
-        return page(
-                next -> leaderFilters
-                        ? calls.read(new Query.Delayed(queue, blocked, next, max))
-                        : read(ElementState.DELAYED, next, MAX_PAGE),
-                element -> element.isBlocked() == blocked,
-                fromSequence,
-                max);
+        return page(next -> calls.read(new Query.Delayed(queue, blocked, next, max)), fromSequence, max);
     }
 
-    private ElementPage<E> page(
-            LongFunction<GridClient.ReadResult> reader, Predicate<QueueElement<E>> filter, long fromSequence, int max) {
+    private ElementPage<E> page(LongFunction<GridClient.ReadResult> reader, long fromSequence, int max) {
         if (max < 1 || max > MAX_PAGE) {
             throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + MAX_PAGE);
         }
@@ -67,11 +56,8 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
         List<QueueElement<E>> elements;
         do { // a response is empty if the leader has reached its scan limit
             GridClient.ReadResult read = reader.apply(next);
-            List<QueueElement<E>> found = elements(read).stream().filter(filter).toList();
-            elements = found.subList(0, Math.min(max, found.size()));
-            next = found.size() > max
-                    ? found.get(max).sequence()
-                    : listing(read).next();
+            elements = elements(read);
+            next = listing(read).next();
         } while (elements.isEmpty() && next != Answer.Listing.END);
         return new ElementPage<>(elements, next == Answer.Listing.END ? OptionalLong.empty() : OptionalLong.of(next));
     }
@@ -95,7 +81,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
         return audit.run(
                 "element-delete",
                 target(sequence),
-                () -> write(Result.Flag.class, new ElementAction.Delete(queue, sequence))
+                () -> calls.write(Result.Flag.class, new ElementAction.Delete(queue, sequence))
                         .value(),
                 deleted -> deleted ? "deleted" : "it did not exist");
     }
@@ -106,7 +92,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
                 "element-retry",
                 target(sequence),
                 "requeued",
-                () -> write(Result.Done.class, new ElementAction.Retry(queue, sequence)));
+                () -> calls.write(Result.Done.class, new ElementAction.Retry(queue, sequence)));
     }
 
     @Override
@@ -115,7 +101,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
                 "element-deliver",
                 target(sequence),
                 "ready",
-                () -> write(Result.Done.class, new ElementAction.DeliverNow(queue, sequence)));
+                () -> calls.write(Result.Done.class, new ElementAction.DeliverNow(queue, sequence)));
     }
 
     @Override
@@ -130,7 +116,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
                         throw new NotExecutedException("not executed: element " + sequence + " of queue " + queue
                                 + " does not exist; it may have been consumed, moved or deleted");
                     }
-                    return write(
+                    return calls.write(
                                     Result.Count.class,
                                     new ElementAction.Move(
                                             queue,
@@ -145,7 +131,11 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
 
     @Override
     public void pause() {
-        audit.run("queue-pause", queue, "paused", () -> write(Result.Done.class, new ElementAction.Pause(queue, true)));
+        audit.run(
+                "queue-pause",
+                queue,
+                "paused",
+                () -> calls.write(Result.Done.class, new ElementAction.Pause(queue, true)));
     }
 
     @Override
@@ -154,28 +144,16 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
                 "queue-resume",
                 queue,
                 "resumed",
-                () -> write(Result.Done.class, new ElementAction.Pause(queue, false)));
+                () -> calls.write(Result.Done.class, new ElementAction.Pause(queue, false)));
     }
 
     @Override
     public boolean isPaused() {
-        return calls.level() >= FeatureLevel.ELEMENTS
-                && calls.read(Answer.Count.class, new Query.Paused(queue)).value() != 0;
+        return calls.read(Answer.Count.class, new Query.Paused(queue)).value() != 0;
     }
 
     private GridClient.ReadResult read(@Nullable ElementState state, long sequence, int max) {
-        requireLevel();
         return calls.read(new Query.Listing(queue, state, sequence, max));
-    }
-
-    private <T extends Result> T write(Class<T> type, ElementAction action) {
-        requireLevel();
-        return calls.write(type, action);
-    }
-
-    private void requireLevel() {
-        Failures.requireLevel(
-                client, calls.level(), FeatureLevel.ELEMENTS, "operations on single elements and pausing");
     }
 
     private static Answer.Listing listing(GridClient.ReadResult read) {

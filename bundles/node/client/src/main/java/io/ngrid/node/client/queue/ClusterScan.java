@@ -13,7 +13,6 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ScanCursor;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.LoopThread;
 import io.ngrid.spi.callback.TaskTimer;
 import java.time.Duration;
@@ -154,7 +153,7 @@ class ClusterScan<E> implements QueueScan<E> {
             QueueState current = state.queue(queue);
             List<Long> candidates = current == null ? List.of() : newCandidates(state, current);
             boolean wasDeleted = current == null && examined != null;
-            boolean needsFirstRead = !hasRead && (isDue || !mayWaitFirst(state, current));
+            boolean needsFirstRead = !hasRead && (isDue || current == null); // that read creates the queue
             examined = current;
             if (!candidates.isEmpty() || wasDeleted || needsFirstRead) {
                 read(current == null ? 0 : current.created(), candidates);
@@ -175,15 +174,9 @@ class ClusterScan<E> implements QueueScan<E> {
             return cursor.next(state, current, takeSkipped(), sequence -> isUnwanted(current.created(), sequence), max);
         }
 
-        /** Whether the first read can be postponed. It cannot if it has to create the queue, or to report the feature level. */
-        private boolean mayWaitFirst(GridState state, @Nullable QueueState current) {
-            return current != null && state.level() >= FeatureLevel.CHOSEN_RECEIVES;
-        }
-
         private void read(long queueCreated, List<Long> candidates) {
             busy = true;
-            var unused = calls.readInternal(
-                            new Query.Chosen(queue, queueCreated, candidates), FeatureLevel.CHOSEN_RECEIVES, "scans")
+            var unused = calls.readInternal(new Query.Chosen(queue, queueCreated, candidates))
                     .whenComplete((result, error) -> {
                         if (error != null) {
                             fail(

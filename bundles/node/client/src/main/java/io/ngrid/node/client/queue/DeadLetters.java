@@ -6,15 +6,12 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.ClusterCalls;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.Payloads;
-import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,17 +52,14 @@ final class DeadLetters {
      * @return the exception to throw to the caller, once the outcome is known; never completes exceptionally
      */
     CompletableFuture<CodecException> store(List<Letter> letters, List<?> decoded) {
-        boolean builtIn = client.level() >= FeatureLevel.DELIVERIES;
-        String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
+        String where = "among the dead letters of " + queue;
         String reason = ElementDecoder.causeOf(letters.get(0).cause()).text(ElementDecoder.NOTE);
         // A poll can return far more than one write can hold.
         List<List<byte[]>> chunks =
                 Payloads.chunks(letters.stream().map(Letter::body).toList(), Payloads::size);
         List<CompletableFuture<@Nullable String>> failures = chunks.stream()
-                .map(bodies -> builtIn
-                        ? calls.writeInternal(
-                                new DeliveryAction.AddDeadLetters(queue, bodies, reason), GridClient.WriteResult::flag)
-                        : legacy.offer(bodies))
+                .map(bodies -> calls.writeInternal(
+                        new DeliveryAction.AddDeadLetters(queue, bodies, reason), GridClient.WriteResult::flag))
                 .map(DeadLetters::failureOf)
                 .toList();
         return CompletableFuture.allOf(failures.toArray(CompletableFuture<?>[]::new))
@@ -126,17 +120,8 @@ final class DeadLetters {
 
     /** Moves up to {@code max} dead letters back to the queue, as far as its capacity allows. */
     long redrive(long max) {
-        int level = calls.level();
-        if (level < Action.SECOND_LEVEL) {
-            throw new NotExecutedException(
-                    "not executed: not all nodes support redriving dead letters; upgrade them, or"
-                            + " wait until the upgrade has settled (upgrade.settle)");
-        }
-        if (level < FeatureLevel.DELIVERIES) {
-            return legacy.redrive(max);
-        }
         String letters = name();
-        long moved = level >= FeatureLevel.PAGED_REDRIVE ? redrivePages(max) : redriveLowest(letters, max);
+        long moved = redrivePages(max);
         return moved < max && !legacy.name().equals(letters) ? moved + legacy.redrive(max - moved) : moved;
     }
 
@@ -171,33 +156,6 @@ final class DeadLetters {
                 cause);
     }
 
-    /** Older levels have no cursor, so only the initial count ends the loop if a worker rejects the elements again. */
-    private long redriveLowest(String letters, long limit) {
-        // this is itself a dead-letter queue: the cluster rejects the action and names the right queue
-        long max = letters.isEmpty()
-                ? limit
-                : Math.min(
-                        limit,
-                        calls.read(Answer.Count.class, new Query.QueueSize(letters))
-                                .value());
-        long moved = 0;
-        while (moved < max) {
-            int wanted = (int) Math.min(PAGE, max - moved);
-            long count;
-            try {
-                count = calls.write(Result.Count.class, new DeliveryAction.Redrive(queue, wanted))
-                        .value();
-            } catch (NotExecutedException e) {
-                return stopped(moved, e);
-            }
-            moved += count;
-            if (count < wanted) {
-                break;
-            }
-        }
-        return moved;
-    }
-
     /** The name of the dead-letter queue; empty if this queue is one itself. */
     private String name() {
         return calls.read(Answer.Deliveries.class, new Query.Deliveries(queue)).deadLetters();
@@ -205,7 +163,6 @@ final class DeadLetters {
 
     /** Lists the metadata of dead letters, starting at a sequence. */
     List<DeadLetter> list(long sequence, int max) {
-        Failures.requireLevel(client, calls.level(), "dead-letter listings");
         String name = name();
         if (name.isEmpty()) { // this is itself a dead-letter queue
             name = queue;

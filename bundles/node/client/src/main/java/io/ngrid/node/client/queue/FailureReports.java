@@ -7,7 +7,6 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -21,7 +20,7 @@ final class FailureReports {
     static DeliveryAction.Failing traced(GridClient client, DeliveryAction.Failing failure, StackTraceText trace) {
         GridState state = client.state();
         QueueState queue = state == null ? null : state.queue(failure.delivery().queue());
-        if (queue == null || queue.deadLetters() == null || client.level() < FeatureLevel.STACK_TRACES) {
+        if (queue == null || queue.deadLetters() == null) {
             return failure;
         }
         try {

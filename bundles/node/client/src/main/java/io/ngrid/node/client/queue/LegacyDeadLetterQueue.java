@@ -10,11 +10,10 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
- * The dead letters of a cluster below feature level 4. They are stored in an ordinary queue {@code NAME.dlq} with codec
- * {@code bytes}, created on first use. It remains an ordinary queue after the level rises.
+ * Redrives the dead letters that a cluster stored below feature level 4. They are still in an ordinary queue {@code NAME.dlq} with codec
+ * {@code bytes}.
  */
 final class LegacyDeadLetterQueue {
 
@@ -36,11 +35,6 @@ final class LegacyDeadLetterQueue {
 
     String name() {
         return name;
-    }
-
-    /** Appends elements. The result is false if the queue is full. */
-    CompletableFuture<Boolean> offer(List<byte[]> bodies) {
-        return calls.writeInternal(new QueueAction.Offer(name, bodies), GridClient.WriteResult::flag);
     }
 
     /** Moves elements back to the tail of the source queue, in the order of sequences as a move requires. Each move is atomic. */

@@ -26,7 +26,6 @@ import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,7 +86,6 @@ final class QueueReceiver<E> {
         checkCount("max", max);
         long leaseNanos = DurationLimits.lease(lease);
         long waitNanos = DurationLimits.saturatedNanos(wait);
-        Failures.requireLevel(client, calls.levelInterruptibly(), "deliveries");
         long deadline = System.nanoTime() + Math.max(0, waitNanos);
         long remaining = waitNanos;
         while (true) {
@@ -95,7 +93,7 @@ final class QueueReceiver<E> {
             if (!awaitPermission(deadline)) {
                 return List.of();
             }
-            DeliveryAction.Receive receive = limited(new DeliveryAction.Receive(queue, max, leaseNanos, forClient()));
+            DeliveryAction.Receive receive = limited(new DeliveryAction.Receive(queue, max, leaseNanos, isGateway));
             long calledAt = client.leaseClock().getAsLong();
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
             GridClient.WriteResult response = calls.writeWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
@@ -114,8 +112,7 @@ final class QueueReceiver<E> {
                 this,
                 calls,
                 client.leaseClock(),
-                new DeliveryAction.Receive(queue, max, DurationLimits.lease(lease), forClient()),
-                "deliveries",
+                new DeliveryAction.Receive(queue, max, DurationLimits.lease(lease), isGateway),
                 DurationLimits.saturatedNanos(wait));
         if (stop != null) {
             var unused = stop.whenComplete((result, error) -> receive.stop());
@@ -129,9 +126,7 @@ final class QueueReceiver<E> {
             return CompletableFuture.completedFuture(List.of());
         }
         checkCount("the number of sequences", chosen.size());
-        return start(
-                new DeliveryAction.ReceiveChosen(queue, chosen, DurationLimits.lease(lease), forClient()),
-                "receives of chosen elements");
+        return start(new DeliveryAction.ReceiveChosen(queue, chosen, DurationLimits.lease(lease), isGateway));
     }
 
     CompletableFuture<List<Delivery<E>>> receiveFollowing(
@@ -143,13 +138,11 @@ final class QueueReceiver<E> {
         checkCount("the number of deliveries", held.size());
         List<DeliveryRef> refs =
                 held.stream().map(delivery -> unwrap(delivery).ref()).toList();
-        return start(
-                new DeliveryAction.ReceiveFollowing(queue, refs, max, DurationLimits.lease(lease), forClient()),
-                "receives of following elements");
+        return start(new DeliveryAction.ReceiveFollowing(queue, refs, max, DurationLimits.lease(lease), isGateway));
     }
 
-    private CompletableFuture<List<Delivery<E>>> start(DeliveryAction.Leasing action, String feature) {
-        return new AsyncReceive<>(this, calls, client.leaseClock(), action, feature, 0).start();
+    private CompletableFuture<List<Delivery<E>>> start(DeliveryAction.Leasing action) {
+        return new AsyncReceive<>(this, calls, client.leaseClock(), action, 0).start();
     }
 
     private static void checkCount(String name, int count) {
@@ -178,10 +171,6 @@ final class QueueReceiver<E> {
                 guard.batchSize(Math.min(receive.max(), fittingCount)),
                 receive.leaseNanos(),
                 receive.forClient());
-    }
-
-    private boolean forClient() {
-        return isGateway && client.level() >= FeatureLevel.CLIENT_FAILOVER;
     }
 
     /** Waits until the guard allows a receive. Returns false if the deadline passes first. */

@@ -14,7 +14,6 @@ import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.ElementStore;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,7 +125,6 @@ public final class ReplicaElements implements ElementStore {
 
     @Override
     public Progress change(Change change, String target, List<Stamped> elements) {
-        Failures.requireLevel(client, client.level(), FeatureLevel.DIAGNOSIS, "actions on all matches of a search");
         if (change != Change.MOVE || elements.isEmpty()) {
             return write(change, target, elements, List.of());
         }

@@ -24,8 +24,6 @@ import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns the calls of this node into requests to the leader, and responses into results. A deterministic state machine
@@ -40,7 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientProxy {
     private static final long IDLE_NANOS = 3_600_000_000_000L;
-    private static final Logger LOG = LoggerFactory.getLogger(ClientProxy.class);
     private static final GridClient.WriteResult TURN = new GridClient.WriteResult(new Result.Flag(true), List.of());
 
     /** The effects of the proxy. Implementations must not call back into it. */
@@ -72,9 +69,14 @@ public final class ClientProxy {
             return null;
         }
 
-        /** Whether this node has applied a feature level. */
-        default boolean hasLevel(int level) {
-            return false;
+        /** The feature level that this node has applied. */
+        default int level() {
+            return FeatureLevel.LATEST;
+        }
+
+        /** A sentence that names the nodes that keep the cluster below the latest level; empty if there are none. */
+        default String olderNodes() {
+            return "";
         }
 
         /** The heap that the incomplete polled batches may take before one returns to its queue. */
@@ -313,27 +315,11 @@ public final class ClientProxy {
         connection.change(null, "this node has run out of memory");
         writes.dropParts();
         completer.rebuild(now);
-        for (PendingWrite write : writes.window().from(0)) {
-            if (write.shortages > 1 && !write.returning) { // it would exhaust the heap again and again
-                completer.fail(write, lostBatch(write), now);
-            }
-        }
         if (connection.isClosed()) {
             close(now);
         } else if (retired) {
             retire(now);
         }
-    }
-
-    private static OutcomeUnknownException lostBatch(PendingWrite poll) {
-        OutcomeUnknownException error =
-                new OutcomeUnknownException("outcome unknown: the elements that were polled from queue "
-                        + poll.action.sourceQueue()
-                        + " are lost, because they have exhausted this node's heap twice. Below feature level "
-                        + FeatureLevel.RETURNED_POLLS
-                        + ", they cannot return to their queue. Raise the level, or ask for fewer elements");
-        LOG.error("{}", error.getMessage());
-        return error;
     }
 
     /** Fails all calls without a sequence, and all new calls. Writes in flight continue until {@link #close}. */
@@ -482,11 +468,10 @@ public final class ClientProxy {
     }
 
     private void onPart(PendingWrite write, Response.Part part) {
-        write.returnable |= write.action instanceof QueueAction.Poll && out.hasLevel(FeatureLevel.RETURNED_POLLS);
         write.parts.add(part.from(), part.bodies());
         completer.onElements(write, now);
         writes.onPart(write, part.from() + part.bodies().size(), now);
-        if (write.returnable && writes.polledBytes() > out.maxPolledBytes()) {
+        if (write.action instanceof QueueAction.Poll && writes.polledBytes() > out.maxPolledBytes()) {
             write.parts.clear();
             write.returning = true;
             writes.resendSoon(write, now);
@@ -752,8 +737,20 @@ public final class ClientProxy {
         }
     }
 
+    private NotExecutedException levelTooLow(Action action) {
+        String olderNodes = out.olderNodes();
+        return new NotExecutedException("not executed: this call needs feature level " + action.level()
+                + ", and the cluster is at " + out.level() + ": "
+                + (olderNodes.isEmpty()
+                        ? "all nodes are upgraded; wait until that has settled (upgrade.settle), or use ngrid:level-raise"
+                        : olderNodes));
+    }
+
     private void sendOrFail(PendingWrite write) {
-        if (!write.renews && writes.flowOf(write).isTooLate(write, now)) {
+        // The first comparison usually saves the second, which examines every part of a step.
+        if (out.level() < FeatureLevel.LATEST && write.action.level() > out.level()) {
+            completer.fail(write, levelTooLow(write.action), now);
+        } else if (!write.renews && writes.flowOf(write).isTooLate(write, now)) {
             completer.failUnsent(write, now);
         } else {
             write.resultBytes = out.previousBytes(write.action);

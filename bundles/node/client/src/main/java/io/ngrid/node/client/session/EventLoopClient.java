@@ -21,6 +21,7 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.DeadLetterNames;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -67,20 +68,15 @@ public final class EventLoopClient implements GridClient {
         /** See {@link GridClient#stateWatch}. */
         StateWatch stateWatch();
 
-        /** See {@link GridClient#level}. */
+        /** The feature level that this node has applied, or 0 while it has no cluster. */
         default int level() {
             GridState state = state();
-            return state == null ? UNKNOWN : state.level();
+            return state == null ? 0 : state.level();
         }
 
         /** See {@link GridClient#canServe}. */
         default boolean canServe() {
             return true;
-        }
-
-        /** See {@link GridClient#olderNodes}. */
-        default String olderNodes() {
-            return "";
         }
     }
 
@@ -387,12 +383,7 @@ public final class EventLoopClient implements GridClient {
 
     @Override
     public int level() {
-        return inbox.level();
-    }
-
-    @Override
-    public String olderNodes() {
-        return inbox.olderNodes();
+        return Math.max(FeatureLevel.OLDEST_SERVED, inbox.level());
     }
 
     @Override

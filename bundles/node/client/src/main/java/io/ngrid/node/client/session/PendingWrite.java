@@ -73,14 +73,8 @@ public final class PendingWrite extends PendingCall<WriteResult> {
     /** The elements of its result that the leader cannot read [D7]. */
     UnreadableElements unreadable = UnreadableElements.NONE;
 
-    /** Whether it is a poll whose elements can return to their queue, according to the feature level at which they began to arrive. */
-    boolean returnable;
-
     /** Whether further attempts return the elements of this poll, because they are too large for the heap [S3]. */
     boolean returning;
-
-    /** How often the node has run out of memory while the elements of this poll were arriving. */
-    int shortages;
 
     /** Bodies received so far. */
     final BodyAssembler parts;

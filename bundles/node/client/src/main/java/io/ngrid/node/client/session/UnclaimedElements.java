@@ -1,19 +1,14 @@
 package io.ngrid.node.client.session;
 
 import io.ngrid.api.Printable;
-import io.ngrid.api.QueueSettings;
-import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.Payloads;
-import io.ngrid.node.command.Action;
-import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +38,8 @@ final class UnclaimedElements {
         // A dead-letter queue accepts elements only through the queue that it belongs to.
         String origin = polled == null ? null : polled.origin();
         String queue = origin == null ? poll.queue() : origin;
-        String legacy = client.level() < FeatureLevel.DELIVERIES ? CatalogClient.legacyDeadLetterQueue(queue) : null;
-        if (legacy != null) { // if this fails, so do the offers
-            var unused = client.write(new CatalogAction.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
-        }
         for (List<byte[]> bodies : Payloads.chunks(response.bodies(), Payloads::size)) {
-            Action store = legacy == null
-                    ? new DeliveryAction.AddDeadLetters(queue, bodies, REASON)
-                    : new QueueAction.Offer(legacy, bodies);
-            var unused = client.write(store, TIMEOUT_NANOS)
+            var unused = client.write(new DeliveryAction.AddDeadLetters(queue, bodies, REASON), TIMEOUT_NANOS)
                     .thenApply(GridClient.WriteResult::flag)
                     .whenComplete((kept, error) -> log(queue, bodies.size(), Boolean.TRUE.equals(kept), error));
         }

@@ -244,12 +244,11 @@ final class WritePipeline {
                 .sum();
     }
 
-    /** Frees the elements that have arrived, after the node has run out of memory. A poll may have caused that, so its elements return if they can. */
+    /** Frees the elements that have arrived, after the node has run out of memory. A poll may have caused that, so its elements return. */
     void dropParts() {
         for (PendingWrite write : window.from(0)) {
             if (write.parts.hasBegun() && write.action instanceof QueueAction.Poll) {
-                write.shortages++;
-                write.returning = write.returnable;
+                write.returning = true;
             }
             write.parts.clear();
         }

@@ -14,11 +14,9 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.client.CatalogClient;
-import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Topics;
 import java.util.List;
 import java.util.Objects;
@@ -138,7 +136,6 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
     }
 
     private DistributedQueue<E> offers() {
-        Failures.requireLevel(client, client.level(), FeatureLevel.TOPICS, "topics");
         return offers;
     }
 

@@ -18,7 +18,6 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.gateway.GatewayNode;
@@ -124,7 +123,6 @@ public final class TemporaryQueues implements AutoCloseable {
     }
 
     private <T extends Result> T write(Class<T> type, Action action) {
-        Failures.requireLevel(client, client.level(), FeatureLevel.TOPICS, "temporary queues");
         return Failures.expect(type, ClusterCalls.write(client, action, timeoutNanos));
     }
 

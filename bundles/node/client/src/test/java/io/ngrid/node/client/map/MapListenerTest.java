@@ -13,7 +13,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ class MapListenerTest {
 
     @Test
     void resumesFromIndex() throws InterruptedException {
-        grid.raiseLevel(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(ReplayLevels.DELIVERIES);
         map.put("a", "1");
         map.put("b", "1");
         long index;

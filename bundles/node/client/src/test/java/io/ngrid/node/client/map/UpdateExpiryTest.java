@@ -8,7 +8,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -71,7 +71,7 @@ class UpdateExpiryTest {
     @ParameterizedTest
     @MethodSource("updates")
     void anEarlierLevelMakesTheEntryPermanentAsItsOtherNodesDo(Update update) {
-        grid.raiseLevel(FeatureLevel.DELIVERY_LIMITS);
+        grid.raiseLevel(ReplayLevels.DELIVERY_LIMITS);
 
         updateAfterNineMinutes(update);
 

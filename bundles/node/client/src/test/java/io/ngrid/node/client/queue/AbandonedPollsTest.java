@@ -8,6 +8,7 @@ import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -61,7 +62,7 @@ class AbandonedPollsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.DELIVERIES - 1, FeatureLevel.LATEST})
+    @ValueSource(ints = {ReplayLevels.DELIVERIES - 1, FeatureLevel.LATEST})
     void elementsArrivingAfterOrTimeoutBecomeDeadLetters(int level) {
         fill(level);
         var batch = inFlight(() -> queue.pollBatchAsync(2)).orTimeout(1, TimeUnit.MILLISECONDS);

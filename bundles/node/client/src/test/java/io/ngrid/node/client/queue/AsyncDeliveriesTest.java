@@ -22,7 +22,7 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -247,7 +247,7 @@ class AsyncDeliveriesTest {
     @Test
     void needsOnlyTheFeatureLevelOfDeliveries() {
         try (OneNodeGrid older = new OneNodeGrid()) {
-            older.raiseLevel(FeatureLevel.DELIVERIES);
+            older.raiseLevel(ReplayLevels.DELIVERIES);
             ClusterQueue<String> jobs = older.queue("jobs");
             jobs.offer("a");
             List<Delivery<String>> held = jobs.receiveAsync(1, ZERO, LEASE).join();

@@ -23,7 +23,7 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
@@ -206,7 +206,7 @@ class ClusterQueueTest {
 
     @Test
     void redriveDoesNotCreateLegacyDeadLetterQueue() {
-        grid.raiseLevel(FeatureLevel.BATCHES); // from the next level on, every queue has a dead-letter queue
+        grid.raiseLevel(ReplayLevels.BATCHES); // from the next level on, every queue has a dead-letter queue
         queue.offer("a");
         assertThat(queue.redrive(10)).isZero();
         assertThat(grid.state().queues().keySet()).containsExactly(queue.name());

@@ -8,14 +8,14 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DelayedListingTest {
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.DIAGNOSIS - 1, FeatureLevel.DIAGNOSIS})
+    @ValueSource(ints = {ReplayLevels.DIAGNOSIS - 1, ReplayLevels.DIAGNOSIS})
     void blockedAndScheduledElementsAreListedApartWithQueriesThatTheLeaderKnows(int level) {
         try (OneNodeGrid grid = new OneNodeGrid()) {
             grid.raiseLevel(level);
@@ -34,7 +34,7 @@ class DelayedListingTest {
                     .extracting(QueueElement::sequence)
                     .containsExactly(2L, 4L, 6L);
 
-            boolean current = level == FeatureLevel.DIAGNOSIS;
+            boolean current = level == ReplayLevels.DIAGNOSIS;
             assertThat(second.elements().get(0).blockedBy().orElse(0)).isEqualTo(current ? 1 : 0);
             assertThat(grid.sentRequests.stream()
                             .anyMatch(request ->

@@ -16,7 +16,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ class DeliveriesTest {
 
     @BeforeEach
     void raise() {
-        grid.raiseLevel(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(ReplayLevels.DELIVERIES);
     }
 
     @AfterEach

@@ -19,6 +19,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -106,7 +107,7 @@ class FailureReportsTest {
 
     @Test
     void anOlderClusterGetsNoTrace() {
-        ClusterQueue<String> queue = queue(FeatureLevel.STACK_TRACES - 1, 1, Codecs.string());
+        ClusterQueue<String> queue = queue(ReplayLevels.STACK_TRACES - 1, 1, Codecs.string());
         queue.offer("a");
         consumeUntilDead(queue, QUICK, FailureReportsTest::fail);
         assertThat(sent()).containsExactly(false);

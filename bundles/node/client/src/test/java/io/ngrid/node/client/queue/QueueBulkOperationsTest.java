@@ -13,6 +13,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ class QueueBulkOperationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.DELIVERIES, FeatureLevel.LATEST})
+    @ValueSource(ints = {ReplayLevels.DELIVERIES, FeatureLevel.LATEST})
     void redriveTerminatesWhenWorkerRejectsElementsAgain(int level) {
         grid.raiseLevel(level);
         queue.offerAll(numbers(1_100));
@@ -159,7 +160,7 @@ class QueueBulkOperationsTest {
 
     @Test
     void legacyRedriveOmitsLaterDeadLetters() {
-        grid.raiseLevel(FeatureLevel.DELIVERIES - 1);
+        grid.raiseLevel(ReplayLevels.DELIVERIES - 1);
         queue.clear();
         ClusterQueue<byte[]> letters = grid.bytesQueue("q.dlq");
         letters.offer(new byte[] {'a'});

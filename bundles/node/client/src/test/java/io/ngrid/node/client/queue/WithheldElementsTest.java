@@ -17,6 +17,7 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ class WithheldElementsTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(ReplayLevels.DELIVERIES);
         queue.clear();
     }
 
@@ -98,7 +99,7 @@ class WithheldElementsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.DELIVERIES, FeatureLevel.LATEST})
+    @ValueSource(ints = {ReplayLevels.DELIVERIES, FeatureLevel.LATEST})
     void purgedElementsDoNotStart(int level) {
         grid.raiseLevel(level);
         prefetch();
@@ -169,7 +170,7 @@ class WithheldElementsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.DELIVERIES, FeatureLevel.LATEST})
+    @ValueSource(ints = {ReplayLevels.DELIVERIES, FeatureLevel.LATEST})
     void expiredElementsAreDroppedLikeReadyOnes(int level) {
         grid.raiseLevel(level);
         set(DeliverySettings.UNSET.withElementTtl(TTL));

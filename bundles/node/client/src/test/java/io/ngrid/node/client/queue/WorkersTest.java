@@ -24,7 +24,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,7 +63,7 @@ class WorkersTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(ReplayLevels.DELIVERIES);
         queue.clear();
     }
 

@@ -14,6 +14,7 @@ import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,14 +65,14 @@ class AsynchronousStepsTest implements EventLoopClient.Inbox {
 
         assertThat(submitted)
                 .extracting(call -> ((PendingWrite) call).action.level())
-                .containsExactly(FeatureLevel.PRIORITIES, FeatureLevel.OFFER_OPTIONS);
+                .containsExactly(ReplayLevels.PRIORITIES, ReplayLevels.OFFER_OPTIONS);
     }
 
     @Test
     void stepIsNotSentToAnOlderCluster() {
         CompletableFuture<AtomicResult> step = offer(true);
 
-        learn(FeatureLevel.PRIORITIES - 1);
+        learn(ReplayLevels.PRIORITIES - 1);
 
         assertThatThrownBy(step::join).hasCauseInstanceOf(NotExecutedException.class);
         assertThat(submitted).isEmpty();

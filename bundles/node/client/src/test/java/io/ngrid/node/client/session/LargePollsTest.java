@@ -9,7 +9,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Response;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class LargePollsTest {
 
     @BeforeEach
     void connect() {
-        script.level = FeatureLevel.RETURNED_POLLS;
+        script.level = ReplayLevels.RETURNED_POLLS;
         script.maxPolledBytes = 500;
         script.connected();
     }
@@ -121,7 +121,7 @@ class LargePollsTest {
 
     @Test
     void belowTheLevelABatchHasNoLimitAndSurvivesOneFullHeap() {
-        script.level = FeatureLevel.RETURNED_POLLS - 1;
+        script.level = ReplayLevels.RETURNED_POLLS - 1;
         PendingWrite poll = script.poll();
         parts(1, 3);
         runOutOfMemory();
@@ -135,7 +135,7 @@ class LargePollsTest {
 
     @Test
     void belowTheLevelABatchDoesNotFillTheHeapForever() {
-        script.level = FeatureLevel.RETURNED_POLLS - 1;
+        script.level = ReplayLevels.RETURNED_POLLS - 1;
         PendingWrite poll = script.poll();
         for (int shortage = 0; shortage < 2; shortage++) {
             parts(1, 3);

@@ -2,8 +2,8 @@ package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.election.Election;
@@ -148,7 +148,7 @@ final class ElectionDriver {
         votedEpoch = Math.max(votedEpoch, vote.epoch());
         Configuration configuration = replication.configuration();
         // Older versions cannot read a vote that includes the candidate's storage ID.
-        Vote durable = configuration.level() >= FeatureLevel.MEMBERS ? vote : new Vote(vote.epoch(), vote.votedFor());
+        Vote durable = configuration.level() >= ReplayLevels.MEMBERS ? vote : new Vote(vote.epoch(), vote.votedFor());
         StorageHistory history = context.rollbacks().historyFor(vote, configuration);
         if (configuration.allVoters().equals(List.of(context.self()))) {
             context.store().votes().write(durable, history); // may block: no other node could lead in the meantime
@@ -209,7 +209,7 @@ final class ElectionDriver {
         if (message instanceof Heartbeat heartbeat) {
             lastHeartbeat = heartbeat;
             boolean rejectsWrites = state.role != null && !state.role.requests.areWritesAllowed();
-            boolean reportsMemory = replication.configuration().level() >= FeatureLevel.MEMORY_BUDGET;
+            boolean reportsMemory = replication.configuration().level() >= ReplayLevels.MEMORY_BUDGET;
             context.host()
                     .send(
                             to,

@@ -14,8 +14,6 @@ import java.util.List;
 /** Callbacks from a {@link ReplicatedGroup} to its node. They run on the event loop unless stated otherwise. */
 public interface GroupHost extends FollowerResponder.LocalCalls {
     void send(NodeId to, Message message);
-    /** Whether the releases of a peer and of this node support a feature level, even if the cluster has not enabled it. */
-    boolean supports(NodeId peer, int level);
 
     /** Where the group reports damage and repairs. */
     IntegrityState integrity();

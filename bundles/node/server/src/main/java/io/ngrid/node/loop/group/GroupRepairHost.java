@@ -5,7 +5,6 @@ import io.ngrid.node.command.Command;
 import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.node.loop.repair.RepairHost;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.message.Message;
 
 /** Connects the repair of damaged files with a group's role, state and peers. */
@@ -33,10 +32,5 @@ record GroupRepairHost(GroupState group, ApplyScheduler applier, GroupHost node)
         if (!group.degraded) {
             node.send(to, message);
         }
-    }
-
-    @Override
-    public boolean canAsk(NodeId peer) {
-        return node.supports(peer, FeatureLevel.PEER_REPAIR);
     }
 }

@@ -10,7 +10,6 @@ import io.ngrid.node.loop.snapshot.SnapshotSender;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.Heartbeat;
@@ -158,9 +157,7 @@ final class LeaderRole implements LeaderRequests.Log {
 
     @Override
     public long replicaIndex(Member node) {
-        return context.host().supports(node.node(), FeatureLevel.REPLICA_BODIES)
-                ? replication.core.sentIndexOf(node)
-                : 0;
+        return replication.core.sentIndexOf(node);
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.message.Message;
@@ -101,7 +101,7 @@ final class RollbackDetector {
      * not read it.
      */
     StorageHistory historyFor(Vote vote, Configuration configuration) {
-        if (configuration.level() >= FeatureLevel.MEMBERS || !own.votes().isEmpty()) {
+        if (configuration.level() >= ReplayLevels.MEMBERS || !own.votes().isEmpty()) {
             written = own.with(vote.epoch(), random.getAsLong(), store.log().flushedIndex());
         }
         return written;
@@ -113,7 +113,7 @@ final class RollbackDetector {
      */
     boolean lacksHistory(@Nullable Configuration committed) {
         return committed != null
-                && committed.level() >= FeatureLevel.MEMBERS
+                && committed.level() >= ReplayLevels.MEMBERS
                 && own.votes().isEmpty();
     }
 

@@ -3,9 +3,9 @@ package io.ngrid.node.loop.group;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EpochStart;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.replication.Replication;
@@ -80,7 +80,7 @@ public final class Timekeeper {
 
     /** The limit that applies if this node is elected now. */
     Duration downtimeMax() {
-        return hasLevel(FeatureLevel.DOWNTIME) ? options.downtimeMax : Duration.ZERO;
+        return hasLevel(ReplayLevels.DOWNTIME) ? options.downtimeMax : Duration.ZERO;
     }
 
     void connected(Member peer, long now) {
@@ -109,7 +109,7 @@ public final class Timekeeper {
     }
 
     void sendReport(NodeId to, long now) {
-        if (hasLevel(FeatureLevel.DOWNTIME)) {
+        if (hasLevel(ReplayLevels.DOWNTIME)) {
             context.host().send(to, report(now));
         }
     }
@@ -128,7 +128,7 @@ public final class Timekeeper {
         }
         if (isEpochDurable()) {
             dueNanos = now + INTERVAL_NANOS;
-            if (hasLevel(FeatureLevel.DELIVERIES)) {
+            if (hasLevel(ReplayLevels.DELIVERIES)) {
                 writer.update(toSave(!mayHaveDeadline(), now));
             }
         } else if (state.role != null) {
@@ -138,20 +138,20 @@ public final class Timekeeper {
 
     /** Called after the lanes have stopped. */
     void close(long now) {
-        if (isEpochDurable() && hasLevel(FeatureLevel.DELIVERIES)) {
+        if (isEpochDurable() && hasLevel(ReplayLevels.DELIVERIES)) {
             writer.close(toSave(false, now));
         }
     }
 
     /** Whether the log must keep the first entry of the last epoch, because the saved clock lacks its timeline [T4]. */
     boolean needsEpochStart() {
-        return hasLevel(FeatureLevel.DOWNTIME) && writer.isBehind(log.last().epoch());
+        return hasLevel(ReplayLevels.DOWNTIME) && writer.isBehind(log.last().epoch());
     }
 
     /** Decides the log time of the first entry after this node was elected. */
     ReplicationEvent.Lead lead(long epoch, boolean planned, long now) {
         dueNanos = now;
-        if (!hasLevel(FeatureLevel.DOWNTIME)) {
+        if (!hasLevel(ReplayLevels.DOWNTIME)) {
             timeline = epoch;
             return new ReplicationEvent.Lead(epoch, logTime(now), null);
         }
@@ -174,7 +174,7 @@ public final class Timekeeper {
         EpochStart start = new EpochStart(
                 timeline,
                 downtime.bridged(),
-                planned && downtime.bridged() == 0 && hasLevel(FeatureLevel.PLANNED_TRANSFERS));
+                planned && downtime.bridged() == 0 && hasLevel(ReplayLevels.PLANNED_TRANSFERS));
         return new ReplicationEvent.Lead(epoch, downtime.measured() + downtime.bridged(), start);
     }
 

@@ -158,7 +158,7 @@ public final class MembershipController {
     private static boolean canPropose(ReplicatedGroup group) {
         return group.canReconfigure()
                 && !group.configuration().isJoint()
-                && group.configuration().level() >= FeatureLevel.MEMBERS;
+                && group.configuration().level() >= FeatureLevel.OLDEST_SERVED;
     }
 
     /** The current voters plus the given member, which replaces any voter with the same node ID. */
@@ -276,10 +276,6 @@ public final class MembershipController {
 
     private Configuration requireReady(ReplicatedGroup group) {
         Configuration current = group.configuration();
-        if (current.level() < FeatureLevel.MEMBERS) {
-            throw new IllegalStateException("the cluster is at feature level " + current.level()
-                    + ": its members can change from level " + FeatureLevel.MEMBERS + " on, see ngrid:level-raise");
-        }
         if (pending != null || !canPropose(group)) {
             throw new IllegalStateException("another change is in progress, or the leader is not ready: try again");
         }

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.membership;
 
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
@@ -46,7 +46,7 @@ public final class RefillPolicy {
 
     /** Whether the notice is the response that permits the refill. If so, the caller must start it. */
     public boolean tryStart(FormationNotice notice, StorageId own) {
-        boolean isAllowed = requested && notice.to().equals(own) && notice.level() >= FeatureLevel.MEMBERS;
+        boolean isAllowed = requested && notice.to().equals(own) && notice.level() >= ReplayLevels.MEMBERS;
         if (isAllowed) {
             requested = false;
             used = true;

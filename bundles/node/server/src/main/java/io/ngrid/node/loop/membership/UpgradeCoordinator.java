@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Tracks the feature levels that nodes support, and raises the cluster's level on the leader [U1] once all voters are
  * connected and each has supported the new level for {@code upgrade.settle}. A disconnected voter blocks the upgrade,
  * because it may come back with the older version. An older learner blocks it until it has been upgraded or absent for that time.
- * Event loop only.
+ * A log below {@link FeatureLevel#OLDEST_SERVED} is raised to that level without waiting for any of them [U2]. Event loop only.
  */
 public final class UpgradeCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeCoordinator.class);
@@ -78,21 +78,37 @@ public final class UpgradeCoordinator {
         if (!isDue(configuration.level(), now)) {
             return;
         }
+        if (configuration.level() < FeatureLevel.OLDEST_SERVED) {
+            if (mayPropose(group) && installer(group).isEmpty()) {
+                propose(group, FeatureLevel.OLDEST_SERVED);
+            }
+            return;
+        }
         observeLearners(configuration, now);
         olderNodes = olderNodes(configuration);
         int common = automaticLevel(configuration);
         upgradeMillis = common > configuration.level()
                 ? TimeUnit.NANOSECONDS.toMillis(unsettledNanos(configuration, now))
                 : NodeReport.NO_UPGRADE;
-        if (!group.canReconfigure() || configuration.isJoint()) {
-            return;
-        }
-        if (common > configuration.level()
+        if (mayPropose(group)
+                && common > configuration.level()
                 && isSettled(configuration, now)
                 && installer(group).isEmpty()) {
-            LOG.info("state=raising_level node={} from={} to={}", self, configuration.level(), common);
-            group.proposeConfiguration(configuration.atLevel(common));
+            propose(group, common);
         }
+    }
+
+    private static boolean mayPropose(ReplicatedGroup group) {
+        return group.canReconfigure() && !group.configuration().isJoint();
+    }
+
+    private void propose(ReplicatedGroup group, int level) {
+        LOG.info(
+                "state=raising_level node={} from={} to={}",
+                self,
+                group.configuration().level(),
+                level);
+        group.proposeConfiguration(group.configuration().atLevel(level));
     }
 
     void observeLearners(Configuration configuration, long now) {
@@ -141,16 +157,19 @@ public final class UpgradeCoordinator {
             return "the cluster is at feature level " + configuration.level()
                     + ", the highest that this version supports";
         }
+        // No call can break the lock of an installation here, so this command overrides it.
+        boolean migrates = configuration.level() < FeatureLevel.OLDEST_SERVED;
         Configuration considered = withoutAbsent ? connectedOnly(configuration) : configuration;
-        String obstacle =
-                installer(group).map(UpgradeCoordinator::describeInstallation).orElseGet(() -> blockers(considered));
+        String obstacle = migrates
+                ? ""
+                : installer(group).map(UpgradeCoordinator::describeInstallation).orElseGet(() -> blockers(considered));
         if (!obstacle.isEmpty() || !group.canReconfigure()) {
             throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
                     + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
         }
-        int common = commonLevel(considered);
+        int common = migrates ? FeatureLevel.OLDEST_SERVED : commonLevel(considered);
         String lockedOut = lockedOut(common, configuration); // the proposal disconnects them
-        group.proposeConfiguration(configuration.atLevel(common));
+        propose(group, common);
         return "the cluster goes from feature level " + configuration.level() + " to " + common + lockedOut;
     }
 
@@ -258,12 +277,6 @@ public final class UpgradeCoordinator {
             return knownLevel;
         }
         Advertised other = advertised.get(voter.node());
-        return other == null || !other.member.equals(voter) ? FeatureLevel.FIRST : other.level;
-    }
-
-    /** Whether a peer's release supports a level, even if the cluster has not enabled it. */
-    public boolean supports(NodeId peer, int level) {
-        Advertised other = advertised.get(peer);
-        return knownLevel >= level && other != null && other.level >= level;
+        return other == null || !other.member.equals(voter) ? 0 : other.level;
     }
 }

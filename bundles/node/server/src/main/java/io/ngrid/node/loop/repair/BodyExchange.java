@@ -93,7 +93,7 @@ final class BodyExchange {
         while (inFlight == null && !fetches.isEmpty()) {
             Fetch fetch = fetches.element();
             Member next = peers.all(now).stream()
-                    .filter(peer -> !fetch.asked.contains(peer) && host.canAsk(peer.node()))
+                    .filter(peer -> !fetch.asked.contains(peer))
                     .findFirst()
                     .orElse(null);
             if (next == null || fetch.wanted.isEmpty()) {

@@ -17,7 +17,4 @@ public interface RepairHost {
     void propose(Command command);
 
     void send(NodeId to, Message message);
-
-    /** Whether a peer's release answers requests for bodies. */
-    boolean canAsk(NodeId peer);
 }

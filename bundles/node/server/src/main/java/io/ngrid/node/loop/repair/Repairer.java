@@ -11,8 +11,8 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ReferencedBodies;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.spi.storage.FileCheck;
@@ -145,7 +145,7 @@ public final class Repairer {
     }
 
     private boolean allowsGaps() {
-        return host.state().level() >= FeatureLevel.DAMAGED_ELEMENTS;
+        return host.state().level() >= ReplayLevels.DAMAGED_ELEMENTS;
     }
 
     /** Needs no timer, because heartbeats wake the event loop. */

@@ -3,7 +3,7 @@ package io.ngrid.node.loop.repair;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.Integrity;
@@ -85,7 +85,7 @@ final class SetAside {
             List<Long> contained = sequences.stream().filter(queue::contains).toList();
             contained.forEach(sequence ->
                     queued.add(new Integrity.Element(queue.settings().name(), sequence)));
-            if (state.level() >= FeatureLevel.DAMAGED_ELEMENTS) {
+            if (state.level() >= ReplayLevels.DAMAGED_ELEMENTS) {
                 commands(
                                 queue,
                                 contained.stream()

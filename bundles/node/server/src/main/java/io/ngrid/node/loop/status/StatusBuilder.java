@@ -16,6 +16,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
@@ -240,7 +241,7 @@ public final class StatusBuilder {
                 configuration == null
                         ? List.of()
                         : configuration.voters().stream().map(Member::node).toList(),
-                role(self, nodeState, configuration),
+                role(self, nodeState, configuration, state),
                 health == null
                         ? new NodeStatus.QuorumView(config.replicationQuorum(), 0, 0, 0, false)
                         : quorums(
@@ -342,9 +343,10 @@ public final class StatusBuilder {
                 warning);
     }
 
-    /** A member is refused only after its removal, which it may learn of from a handshake instead of its log [M5]. */
-    private static MemberRole role(Member self, NodeState state, @Nullable Configuration configuration) {
-        return state == NodeState.REFUSED && configuration != null
+    /** A member that could serve is refused only after its removal, which it may learn of from a handshake instead of its log [M5]. */
+    private static MemberRole role(
+            Member self, NodeState state, @Nullable Configuration configuration, GridState applied) {
+        return state == NodeState.REFUSED && configuration != null && applied.level() >= FeatureLevel.OLDEST_SERVED
                 ? MemberRole.REMOVED
                 : PeerTracker.role(self.node(), self, configuration);
     }

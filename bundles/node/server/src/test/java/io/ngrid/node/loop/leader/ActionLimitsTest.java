@@ -37,7 +37,7 @@ import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
@@ -252,7 +252,7 @@ class ActionLimitsTest {
                             real.appliedIndex(),
                             real.appliedEpoch(),
                             real.time(),
-                            Objects.requireNonNull(real.configuration()).atLevel(FeatureLevel.MEMORY_BUDGET - 1),
+                            Objects.requireNonNull(real.configuration()).atLevel(ReplayLevels.MEMORY_BUDGET - 1),
                             real.formation(),
                             real.queues(),
                             real.maps(),

@@ -6,9 +6,9 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.VoterSet;
@@ -27,7 +27,7 @@ class PeerTrackerTest {
     private static final Member TWO = member("node-2", 2);
     private static final Member NEW_TWO = member("node-2", 22);
     private static final Configuration BOTH =
-            new Configuration(new ClusterId(new UUID(1, 1)), List.of(ONE, TWO), 0, FeatureLevel.MEMBERS);
+            new Configuration(new ClusterId(new UUID(1, 1)), List.of(ONE, TWO), 0, ReplayLevels.MEMBERS);
 
     private final PeerTracker tracker = new PeerTracker();
 

@@ -26,6 +26,7 @@ import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.HashSet;
@@ -150,15 +151,15 @@ public final class StateCodec {
         if (level >= FeatureLevel.DECLARATIONS) {
             return SIXTH_FORMAT;
         }
-        if (level >= FeatureLevel.PROVENANCE) {
+        if (level >= ReplayLevels.PROVENANCE) {
             return FIFTH_FORMAT;
         }
-        if (level >= FeatureLevel.CONTINUED_SEQUENCES) {
+        if (level >= ReplayLevels.CONTINUED_SEQUENCES) {
             return FOURTH_FORMAT;
         }
-        return level >= FeatureLevel.DELIVERIES
+        return level >= ReplayLevels.DELIVERIES
                 ? THIRD_FORMAT
-                : level > FeatureLevel.FIRST ? SECOND_FORMAT : FIRST_FORMAT;
+                : level > ReplayLevels.FIRST ? SECOND_FORMAT : FIRST_FORMAT;
     }
 
     record Header(
@@ -401,7 +402,7 @@ public final class StateCodec {
                 header.varint(),
                 header.varint(),
                 header.varint(),
-                state.hasKeyLevels() ? header.integer() : FeatureLevel.FIRST,
+                state.hasKeyLevels() ? header.integer() : ReplayLevels.FIRST,
                 state.hasDeliveries() ? header.varint() : 0,
                 state.hasDeliveries() ? header.varint() : 0,
                 header.remaining() > 0 ? header.varint() : 0,

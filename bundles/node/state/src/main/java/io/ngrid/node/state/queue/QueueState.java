@@ -11,7 +11,7 @@ import io.ngrid.node.collect.SequenceSet;
 import io.ngrid.node.collect.SequenceTree.Node;
 import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
@@ -788,7 +788,7 @@ public final class QueueState {
 
     /** Records when the delay of an element ended, if it is {@linkplain DeliveryRecord#isScheduled scheduled} and stops waiting now [Q20]. */
     public QueueState withDueTime(long sequence, @Nullable DeliveryRecord record, long now, int level) {
-        return record != null && record.isScheduled() && level >= FeatureLevel.DIAGNOSIS
+        return record != null && record.isScheduled() && level >= ReplayLevels.DIAGNOSIS
                 ? with(deliveries.withDueTime(sequence, Math.min(now, record.deadline())))
                 : this;
     }
@@ -1131,7 +1131,7 @@ public final class QueueState {
         if (deliveries.ordering().released().isEmpty()) {
             return this;
         }
-        boolean redrivenFirst = level >= FeatureLevel.BLOCKED_ELEMENTS;
+        boolean redrivenFirst = level >= ReplayLevels.BLOCKED_ELEMENTS;
         QueueState after = with(deliveries.with(deliveries.ordering().withoutReleased()));
         for (long key : deliveries.ordering().released()) {
             long sequence = after.deliveries.ordering().successor(key, redrivenFirst);
@@ -1141,7 +1141,7 @@ public final class QueueState {
                 // The expiry scan has passed over blocked elements, so an expired one is left to the processing of
                 // deadlines.
                 boolean waits = due > now || expiry(sequence, record) <= now;
-                boolean stopsQueue = level >= FeatureLevel.STRICT_RETRIES
+                boolean stopsQueue = level >= ReplayLevels.STRICT_RETRIES
                         && isStrict()
                         && due > now
                         && record.wasDelivered(); // [Q6]

@@ -1,0 +1,73 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.membership.UpgradeCoordinator;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.transport.Refusal;
+import java.util.Optional;
+
+/**
+ * Keeps a node from serving until it has applied {@link FeatureLevel#OLDEST_SERVED}, and explains the wait [U2]. Elections and replication
+ * continue, because they lead to that level. Event loop only.
+ */
+final class MigrationGate {
+    private final NodeContext node;
+    /** Outlasts new connections, because the transport reports a repeated refusal only once a minute. */
+    private String refusal = "";
+
+    MigrationGate(NodeContext node) {
+        this.node = node;
+    }
+
+    boolean isClosed() {
+        return node.published.level() < FeatureLevel.OLDEST_SERVED;
+    }
+
+    void refused(Refusal reported) {
+        if (reported.kind() == Refusal.Kind.VERSION && isClosed()) {
+            refusal = reported.message();
+        }
+    }
+
+    void applied() {
+        if (!isClosed()) {
+            refusal = "";
+        }
+    }
+
+    /** The state to report in place of the one that the election gives. */
+    NodeState state(NodeState elected) {
+        if (!isClosed()) {
+            return elected;
+        }
+        return switch (elected) {
+            case FORMING, ELECTING -> refusal.isEmpty() ? elected : NodeState.REFUSED;
+            case LEADER, FOLLOWER -> installer().isPresent() ? NodeState.REFUSED : NodeState.STARTING;
+            case STARTING, REFUSED, DEGRADED, CLOSED -> elected;
+        };
+    }
+
+    /** Requires that {@link #state} differs from its argument. */
+    String reason() {
+        ReplicatedGroup group = node.group();
+        if (group == null || group.leader() == null) {
+            return refusal;
+        }
+        String levels = "this node's data is at feature level " + node.published.level()
+                + ", and this release serves only from level " + FeatureLevel.OLDEST_SERVED;
+        return installer()
+                .map(installer -> levels + ". The level does not rise while " + installer
+                        + " is installing a release, so that the installer can return. Install "
+                        + FeatureLevel.OLDEST_SERVED_RELEASE
+                        + " and run ngrid:level-raise first. If that installation has"
+                        + " ended and you have a backup, run ngrid:level-raise on this node instead")
+                .orElse(levels + ", so it is waiting for that level from the leader " + group.leader());
+    }
+
+    /** Only a leader that could raise the level knows whether the lock is still held. */
+    private Optional<String> installer() {
+        ReplicatedGroup group = node.group();
+        return group != null && group.canReconfigure() ? UpgradeCoordinator.installer(group) : Optional.empty();
+    }
+}
