@@ -35,7 +35,7 @@ public enum FindingType {
     NODE_REFUSED(
             Section.CRITICAL,
             "A node is [out of service](status.md#node-status), because the cluster rejects it.",
-            "Correct its configuration or data directory, and restart it."),
+            "Follow the reason that it gives. Most causes need a corrected configuration or data directory, and a restart."),
     STORAGE_UNREPAIRABLE(
             Section.CRITICAL,
             "A node's vote, its checkpoint or the log after it is [damaged](damage.md), but it keeps serving because the cluster"

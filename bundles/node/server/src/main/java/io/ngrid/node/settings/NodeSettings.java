@@ -193,7 +193,7 @@ public final class NodeSettings {
                             .described("Longest [cluster outage](../operate/restart.md#downtime-and-clocks) that counts"
                                     + " towards delays and TTLs. A longer one is not counted at all. The new leader's"
                                     + " value applies. Empty: `30d`, except in clusters from [early"
-                                    + " builds](../operate/upgrade-notes.md#downtime).")),
+                                    + " builds](../operate/upgrade-older.md#data-of-old-releases).")),
             new Section<>(
                     "Scheduled backups",
                     BACKUP_CRON
