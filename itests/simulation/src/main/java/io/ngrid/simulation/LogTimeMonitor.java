@@ -82,7 +82,9 @@ final class LogTimeMonitor {
         }
         Stamp previous = stamps.get(new LogPosition(previousEpoch, entry.index() - 1));
         Election election = elections.get(entry.epoch());
-        if (previous == null || election == null) {
+        // The entries of a recorded cluster were written before this run, at an unknown true time.
+        boolean followsRecording = previousEpoch > 1 && !elections.containsKey(previousEpoch);
+        if (previous == null || election == null || followsRecording) {
             return;
         }
         long ahead = (stamp.logTime - previous.logTime) - (stamp.trueTime - previous.trueTime);

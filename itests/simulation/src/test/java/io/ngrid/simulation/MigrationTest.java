@@ -70,7 +70,7 @@ class MigrationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 1", "0, 2", "0, 3", "13, 1", "13, 2", "13, 3"})
+    @CsvSource({"0, 1", "0, 2", "0, 3", "13, 1", "13, 2"})
     void quorumMigratesWithoutTheThirdVoter(int level, int absent) throws IOException {
         SimulatedCluster cluster = cluster(RecordedCluster.read(level), absent, Duration.ofHours(1));
         List<SimulatedNode> quorum = cluster.nodes().stream()
@@ -83,6 +83,22 @@ class MigrationTest {
         assertThat(status(quorum.get(0)).featureLevel()).isEqualTo(FeatureLevel.OLDEST_SERVED);
         cluster.startAll();
         checkElements(cluster);
+    }
+
+    @Test
+    void noCallIsSentBeforeTheLevelHasRisen() throws IOException {
+        SimulatedCluster cluster = cluster(RecordedCluster.read(0), 1, Duration.ofHours(1));
+        cluster.nodes().forEach(node -> node.machine().setFsyncLatency(SECOND / 20));
+        cluster.startAll();
+
+        cluster.nodes().stream().map(node -> create(node, "early")).toList().forEach(cluster::await);
+
+        assertThat(cluster.monitor().levels.committed()).isEqualTo(FeatureLevel.OLDEST_SERVED);
+    }
+
+    @Test
+    void levelRisesWithoutAnAbsentVoter() throws IOException {
+        quorumMigratesWithoutTheThirdVoter(PREVIOUS, 3);
     }
 
     @Test
