@@ -80,8 +80,15 @@ public record ConsumerSettings(
      * The defaults: concurrency 1, no prefetch, a 30-second lease, at most one hour per element, retry delays from one
      * second to five minutes, and a grace period of ten seconds.
      */
-    public static final ConsumerSettings DEFAULT =
-            new ConsumerSettings(1, 0, Duration.ofSeconds(30), Duration.ofHours(1));
+    public static final ConsumerSettings DEFAULT = new ConsumerSettings(
+            1,
+            0,
+            Duration.ofSeconds(30),
+            Duration.ofHours(1),
+            Duration.ofSeconds(1),
+            Duration.ofMinutes(5),
+            Duration.ofSeconds(10),
+            false);
 
     /**
      * Creates and validates the settings.
@@ -108,50 +115,6 @@ public record ConsumerSettings(
                 isWithin(retryDelayMax, retryDelay, LONGEST_RETRY_DELAY),
                 "at least retry.delay (" + retryDelay.toMillis() + "ms), at most 30d");
         check("shutdown.grace", shutdownGrace, isWithin(shutdownGrace, Duration.ZERO, MAX_SHUTDOWN_GRACE), "0s to 1h");
-    }
-
-    /**
-     * Creates settings with a fixed prefetch.
-     *
-     * @param concurrency the number of elements processed concurrently
-     * @param prefetch the number of additional elements buffered locally
-     * @param lease the time after which the elements of a crashed process are redelivered
-     * @param handlingMax the maximum processing time for one element
-     * @param retryDelay the delay after the first failed attempt
-     * @param retryDelayMax the limit up to which the delay doubles
-     * @param shutdownGrace the time that running listeners have to finish when the consumer stops
-     * @throws ConfigurationException if a value is out of range
-     * @since 1.4
-     */
-    public ConsumerSettings(
-            int concurrency,
-            int prefetch,
-            Duration lease,
-            Duration handlingMax,
-            Duration retryDelay,
-            Duration retryDelayMax,
-            Duration shutdownGrace) {
-        this(concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, false);
-    }
-
-    /**
-     * Creates settings with the {@linkplain #DEFAULT default} retry delays and grace period.
-     *
-     * @param concurrency the number of elements processed concurrently
-     * @param prefetch the number of additional elements buffered locally
-     * @param lease the time after which the elements of a crashed process are redelivered
-     * @param handlingMax the maximum processing time for one element
-     * @throws ConfigurationException if a value is out of range
-     */
-    public ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax) {
-        this(
-                concurrency,
-                prefetch,
-                lease,
-                handlingMax,
-                Duration.ofSeconds(1),
-                Duration.ofMinutes(5),
-                Duration.ofSeconds(10));
     }
 
     private static boolean isWithin(Duration value, Duration min, Duration max) {

@@ -56,7 +56,8 @@ public record DeliverySettings(
     public static final int DEFAULT_MAX_DELIVERIES = 20;
 
     /** An instance in which every setting is unset. */
-    public static final DeliverySettings UNSET = new DeliverySettings(null, null, null, null, null, null);
+    public static final DeliverySettings UNSET =
+            new DeliverySettings(null, null, null, null, null, null, null, null, null, null, null, null, Map.of());
 
     private static final Duration MIN_TTL = Duration.ofSeconds(1);
     private static final Duration MAX_TTL = Duration.ofDays(3_660);
@@ -102,94 +103,6 @@ public record DeliverySettings(
         if (pause != null && (pause.isNegative() || pause.compareTo(Duration.ofDays(1)) > 0)) {
             throw new ConfigurationException(key + " = " + Printable.duration(pause) + "; allowed: 0 to 1 day");
         }
-    }
-
-    /**
-     * Creates settings without options.
-     *
-     * @since 1.6
-     */
-    public DeliverySettings(
-            @Nullable Integer maxDeliveries,
-            @Nullable Duration elementTtl,
-            @Nullable Long capacityBytes,
-            @Nullable Boolean strict,
-            @Nullable String deadLetters,
-            @Nullable Duration dedupWindow,
-            @Nullable String topic,
-            @Nullable HeaderFilter filter,
-            @Nullable Duration redeliveryDelay,
-            @Nullable Duration redeliveryDelayMax,
-            @Nullable Boolean deadLetterExpired,
-            @Nullable String policy) {
-        this(
-                maxDeliveries,
-                elementTtl,
-                capacityBytes,
-                strict,
-                deadLetters,
-                dedupWindow,
-                topic,
-                filter,
-                redeliveryDelay,
-                redeliveryDelayMax,
-                deadLetterExpired,
-                policy,
-                Map.of());
-    }
-
-    /**
-     * Creates settings in which those after {@code filter} are unset.
-     *
-     * @since 1.5
-     */
-    public DeliverySettings(
-            @Nullable Integer maxDeliveries,
-            @Nullable Duration elementTtl,
-            @Nullable Long capacityBytes,
-            @Nullable Boolean strict,
-            @Nullable String deadLetters,
-            @Nullable Duration dedupWindow,
-            @Nullable String topic,
-            @Nullable HeaderFilter filter) {
-        this(
-                maxDeliveries,
-                elementTtl,
-                capacityBytes,
-                strict,
-                deadLetters,
-                dedupWindow,
-                topic,
-                filter,
-                null,
-                null,
-                null,
-                null);
-    }
-
-    /**
-     * Creates settings without a topic.
-     *
-     * @since 1.4
-     */
-    public DeliverySettings(
-            @Nullable Integer maxDeliveries,
-            @Nullable Duration elementTtl,
-            @Nullable Long capacityBytes,
-            @Nullable Boolean strict,
-            @Nullable String deadLetters,
-            @Nullable Duration dedupWindow) {
-        this(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, dedupWindow, null, null);
-    }
-
-    /** Creates settings without a {@code dedupWindow}. */
-    public DeliverySettings(
-            @Nullable Integer maxDeliveries,
-            @Nullable Duration elementTtl,
-            @Nullable Long capacityBytes,
-            @Nullable Boolean strict,
-            @Nullable String deadLetters) {
-        this(maxDeliveries, elementTtl, capacityBytes, strict, deadLetters, null);
     }
 
     /**

@@ -91,9 +91,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws CodecException if the prefix cannot be encoded, for example because it splits a surrogate pair
      * @since 1.9
      */
-    default Stream<Entry<K, V>> entriesWithPrefix(K prefix) {
-        throw new UnsupportedOperationException("entriesWithPrefix");
-    }
+    Stream<Entry<K, V>> entriesWithPrefix(K prefix);
 
     /**
      * Asynchronous variant of {@link #get}.
@@ -136,9 +134,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the versioned value; a {@code null} value with version 0 if the key is absent
      * @since 1.1
      */
-    default Versioned<V> getVersioned(K key) {
-        throw new UnsupportedOperationException("getVersioned");
-    }
+    Versioned<V> getVersioned(K key);
 
     /**
      * Stores a value only if the entry currently has the given version.
@@ -149,9 +145,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return {@code true} if the value was stored, {@code false} if the version did not match
      * @since 1.1
      */
-    default boolean replaceIfVersion(K key, long version, V value) {
-        throw new UnsupportedOperationException("replaceIfVersion");
-    }
+    boolean replaceIfVersion(K key, long version, V value);
 
     /**
      * Returns a part for {@link NGridNode#atomically} that puts a value into this map.
@@ -161,9 +155,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
-    default AtomicPart putting(K key, V value) {
-        throw new UnsupportedOperationException("putting");
-    }
+    AtomicPart putting(K key, V value);
 
     /**
      * Returns a part for {@link NGridNode#atomically} that removes a key from this map.
@@ -172,9 +164,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
-    default AtomicPart removing(K key) {
-        throw new UnsupportedOperationException("removing");
-    }
+    AtomicPart removing(K key);
 
     /**
      * Returns a part for {@link NGridNode#atomically} that makes the whole operation conditional on the version of an
@@ -185,9 +175,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
-    default AtomicPart expecting(K key, long version) {
-        throw new UnsupportedOperationException("expecting");
-    }
+    AtomicPart expecting(K key, long version);
 
     /**
      * Stores a value that expires after the given time to live. A later plain put of the key replaces both the value
@@ -203,9 +191,8 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
-    default @Nullable V put(K key, V value, Duration ttl) {
-        throw new UnsupportedOperationException("put with a time to live");
-    }
+    @Nullable
+    V put(K key, V value, Duration ttl);
 
     /**
      * Adds a listener that receives every change made after this method returns.
@@ -218,9 +205,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the subscription; close it to stop the listener
      * @since 1.1
      */
-    default MapSubscription addListener(MapListener<? super K, ? super V> listener) {
-        throw new UnsupportedOperationException("addListener");
-    }
+    MapSubscription addListener(MapListener<? super K, ? super V> listener);
 
     /**
      * Adds a listener that resumes after the given index. If the index is 0, the listener first receives all entries.
@@ -235,9 +220,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the subscription; close it to stop the listener
      * @since 1.1
      */
-    default MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex) {
-        throw new UnsupportedOperationException("addListener");
-    }
+    MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex);
 
     /**
      * Adds a listener that resumes after the given position. If the position belongs to another cluster, is ahead of
@@ -249,9 +232,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws NotExecutedException if the position is ahead of this node and the leader cannot be reached to verify it
      * @since 1.2
      */
-    default MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {
-        throw new UnsupportedOperationException("addListener");
-    }
+    MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after);
 
     /**
      * As {@link #putIfAbsent(Object, Object)}, with a time to live.
@@ -262,9 +243,8 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the existing value, which is unchanged, or null if the value was put
      * @since 1.4
      */
-    default @Nullable V putIfAbsent(K key, V value, Expiry expiry) {
-        throw new UnsupportedOperationException("putIfAbsent");
-    }
+    @Nullable
+    V putIfAbsent(K key, V value, Expiry expiry);
 
     /**
      * As {@link #replaceIfVersion(Object, long, Object)}, setting or keeping the time to live.
@@ -276,9 +256,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return whether the value was put
      * @since 1.4
      */
-    default boolean replaceIfVersion(K key, long version, V value, Expiry expiry) {
-        throw new UnsupportedOperationException("replaceIfVersion");
-    }
+    boolean replaceIfVersion(K key, long version, V value, Expiry expiry);
 
     /**
      * As {@link #merge(Object, Object, BiFunction)}, setting or keeping the time to live.
@@ -290,10 +268,8 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the new value, or null if the entry was removed
      * @since 1.4
      */
-    default @Nullable V merge(
-            K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function, Expiry expiry) {
-        throw new UnsupportedOperationException("merge");
-    }
+    @Nullable
+    V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function, Expiry expiry);
 
     /**
      * As {@link #putting(Object, Object)}, setting or keeping the time to live.
@@ -304,9 +280,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the part
      * @since 1.4
      */
-    default AtomicPart putting(K key, V value, Expiry expiry) {
-        throw new UnsupportedOperationException("putting");
-    }
+    AtomicPart putting(K key, V value, Expiry expiry);
 
     /**
      * Adds to a counter, which keeps its expiry. This equals {@code addAndGet(key, delta, Expiry.KEEP)}.
@@ -333,9 +307,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.9
      */
-    default long addAndGet(K key, long delta, Expiry expiry) {
-        throw new UnsupportedOperationException("addAndGet");
-    }
+    long addAndGet(K key, long delta, Expiry expiry);
 
     /**
      * Returns a part that adds to a counter, which keeps its expiry. This equals {@code adding(key, delta, Expiry.KEEP)}.
@@ -359,9 +331,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the part, which has no effect until it is submitted
      * @since 1.9
      */
-    default AtomicPart adding(K key, long delta, Expiry expiry) {
-        throw new UnsupportedOperationException("adding");
-    }
+    AtomicPart adding(K key, long delta, Expiry expiry);
 
     /**
      * Gives an entry a new time to live, counted from now. This replaces any earlier expiry, and also applies to an entry
@@ -373,9 +343,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.9
      */
-    default boolean touch(K key, Duration ttl) {
-        throw new UnsupportedOperationException("touch");
-    }
+    boolean touch(K key, Duration ttl);
 
     /**
      * Stores a value that ends with its owner. NGrid renews the entry's time to live until the handle is closed, the
@@ -391,9 +359,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.9
      */
-    default HeldEntry<V> hold(K key, V value, Duration lease) {
-        throw new UnsupportedOperationException("hold");
-    }
+    HeldEntry<V> hold(K key, V value, Duration lease);
 
     /**
      * Like {@link #hold(Object, Object, Duration)}, with a choice of what happens after a loss. With {@link LossPolicy#HOLD_AGAIN}, the entry of
@@ -407,7 +373,5 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.10
      */
-    default HeldEntry<V> hold(K key, V value, Duration lease, LossPolicy policy) {
-        throw new UnsupportedOperationException("hold");
-    }
+    HeldEntry<V> hold(K key, V value, Duration lease, LossPolicy policy);
 }

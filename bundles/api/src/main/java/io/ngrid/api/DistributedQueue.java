@@ -270,9 +270,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the number of elements moved
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      */
-    default long redrive(long max) {
-        throw new UnsupportedOperationException("redrive");
-    }
+    long redrive(long max);
 
     /**
      * Describes the dead letters of this queue.
@@ -283,9 +281,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
-    default List<DeadLetter> deadLetters(long fromSequence, int max) {
-        throw new UnsupportedOperationException("deadLetters");
-    }
+    List<DeadLetter> deadLetters(long fromSequence, int max);
 
     /**
      * Leases the head of the queue, waiting up to the given time for an element. The element stays in the queue,
@@ -320,9 +316,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @throws NotExecutedException if the cluster's feature level does not support deliveries yet
      * @since 1.1
      */
-    default List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
-        throw new UnsupportedOperationException("receive");
-    }
+    List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException;
 
     /**
      * Rebinds a delivery that was received through another handle for this queue, so that it can be settled even if the
@@ -332,9 +326,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the same delivery, bound to this handle
      * @since 1.1
      */
-    default Delivery<E> resume(Delivery<E> delivery) {
-        throw new UnsupportedOperationException("resume");
-    }
+    Delivery<E> resume(Delivery<E> delivery);
 
     /**
      * Appends an element idempotently. Repeated calls with the same ID append it only once, even across restarts of the
@@ -362,9 +354,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @throws IllegalArgumentException see {@link #offer(Object, OperationId)}
      * @since 1.1
      */
-    default boolean offerAll(Collection<? extends E> elements, OperationId id) {
-        throw new UnsupportedOperationException("offerAll");
-    }
+    boolean offerAll(Collection<? extends E> elements, OperationId id);
 
     /**
      * Appends an element that becomes available only after a delay. The element keeps its position in the queue: once
@@ -375,9 +365,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return {@code true} if the element was durably stored, {@code false} if the queue is full
      * @since 1.1
      */
-    default boolean offerDelayed(E element, Duration delay) {
-        throw new UnsupportedOperationException("offerDelayed");
-    }
+    boolean offerDelayed(E element, Duration delay);
 
     /**
      * Returns a part for {@link NGridNode#atomically} that appends an element to this queue.
@@ -398,9 +386,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
-    default AtomicPart offering(E element, Duration delay) {
-        throw new UnsupportedOperationException("offering");
-    }
+    AtomicPart offering(E element, Duration delay);
 
     /**
      * Returns whether this queue has {@code order = strict}. The result is at least as recent as the last receive
@@ -431,9 +417,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a handle that is valid as long as this one
      * @since 1.4
      */
-    default QueueAdmin<E> admin() {
-        throw new UnsupportedOperationException("admin");
-    }
+    QueueAdmin<E> admin();
 
     /**
      * Appends an element with a deduplication key, an ordering key, a priority or other options. Does not wait for
@@ -445,9 +429,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @throws StorageFullException if the queue has used its share of memory or disk space
      * @since 1.4
      */
-    default OfferResult offer(E element, OfferOptions options) {
-        throw new UnsupportedOperationException("offer");
-    }
+    OfferResult offer(E element, OfferOptions options);
 
     /**
      * The asynchronous form of {@link #offer(Object, OfferOptions)}. The offers of one thread keep their order.
@@ -457,9 +439,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the result
      * @since 1.4
      */
-    default CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
-        throw new UnsupportedOperationException("offerAsync");
-    }
+    CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options);
 
     /**
      * Returns the part of an atomic operation that appends an element with options. A duplicate prevents the whole
@@ -471,9 +451,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the part
      * @since 1.4
      */
-    default AtomicPart offering(E element, OfferOptions options) {
-        throw new UnsupportedOperationException("offering");
-    }
+    AtomicPart offering(E element, OfferOptions options);
 
     /**
      * Removes an element that is waiting: ready, delayed, or behind another with its ordering key. Its deduplication
@@ -483,9 +461,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return false if the element is in flight, is a dead letter, or does not exist
      * @since 1.4
      */
-    default boolean cancel(long sequence) {
-        throw new UnsupportedOperationException("cancel");
-    }
+    boolean cancel(long sequence);
 
     /**
      * Appends an element with options, waiting up to the given time for capacity.
@@ -497,9 +473,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @throws InterruptedException if the thread is interrupted and the operation is known not to have been executed
      * @since 1.5
      */
-    default OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException {
-        throw new UnsupportedOperationException("offer");
-    }
+    OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException;
 
     /**
      * Atomically appends elements in order, each with its own options. Duplicates are omitted, also within the list. If
@@ -510,9 +484,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the result of each element; all are {@code FULL} if they do not fit
      * @since 1.5
      */
-    default List<OfferResult> offerAll(List<? extends E> elements, Function<? super E, OfferOptions> options) {
-        throw new UnsupportedOperationException("offerAll");
-    }
+    List<OfferResult> offerAll(List<? extends E> elements, Function<? super E, OfferOptions> options);
 
     /**
      * Starts a worker; see {@link QueueConsumer#start}.
@@ -536,9 +508,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease) {
-        throw new UnsupportedOperationException("receiveAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease);
 
     /**
      * Like {@link #receiveAsync(int, Duration, Duration)}, but the caller can end the wait and still get what was
@@ -552,10 +522,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries; after a stop, it can be empty although the queue has ready elements
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> receiveAsync(
-            int max, Duration wait, Duration lease, CompletionStage<?> stop) {
-        throw new UnsupportedOperationException("receiveAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> receiveAsync(int max, Duration wait, Duration lease, CompletionStage<?> stop);
 
     /**
      * Leases those of the given elements that are ready, without waiting. A consumer can thus examine elements with
@@ -567,9 +534,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries, in the same order; cancellation works as for {@link #receiveAsync}
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> receiveChosenAsync(List<Long> sequences, Duration lease) {
-        throw new UnsupportedOperationException("receiveChosenAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> receiveChosenAsync(List<Long> sequences, Duration lease);
 
     /**
      * Leases the elements that follow the given deliveries in their ordering keys, without waiting. No other consumer
@@ -583,10 +548,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries, in order within each key; cancellation works as for {@link #receiveAsync}
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> receiveFollowingAsync(
-            Collection<? extends Delivery<E>> held, int max, Duration lease) {
-        throw new UnsupportedOperationException("receiveFollowingAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> receiveFollowingAsync(
+            Collection<? extends Delivery<E>> held, int max, Duration lease);
 
     /**
      * Extends the leases of many deliveries; see {@link Delivery#extend}.
@@ -599,10 +562,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries that were stale; all others were extended
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> extendAllAsync(
-            Collection<? extends Delivery<E>> deliveries, Duration lease) {
-        throw new UnsupportedOperationException("extendAllAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> extendAllAsync(Collection<? extends Delivery<E>> deliveries, Duration lease);
 
     /**
      * Returns many deliveries to the queue without counting their attempts; see {@link Delivery#release}.
@@ -611,9 +571,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries that were stale; all others were returned
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> releaseAllAsync(Collection<? extends Delivery<E>> deliveries) {
-        throw new UnsupportedOperationException("releaseAllAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> releaseAllAsync(Collection<? extends Delivery<E>> deliveries);
 
     /**
      * Returns many deliveries to the queue, and counts the attempt of each; see
@@ -625,8 +583,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return a future of the deliveries that were stale; all others were returned
      * @since 1.5
      */
-    default CompletableFuture<List<Delivery<E>>> nackAllAsync(
-            Collection<? extends Delivery<E>> deliveries, Duration delay, String reason) {
-        throw new UnsupportedOperationException("nackAllAsync");
-    }
+    CompletableFuture<List<Delivery<E>>> nackAllAsync(
+            Collection<? extends Delivery<E>> deliveries, Duration delay, String reason);
 }

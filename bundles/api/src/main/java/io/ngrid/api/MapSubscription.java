@@ -24,9 +24,7 @@ public interface MapSubscription extends AutoCloseable {
      * @return the cluster ID and the current {@link #index}
      * @since 1.2
      */
-    default MapPosition position() {
-        throw new UnsupportedOperationException("position");
-    }
+    MapPosition position();
 
     /**
      * Waits until the subscription is closed and the last listener call has returned.
@@ -36,9 +34,7 @@ public interface MapSubscription extends AutoCloseable {
      * @throws InterruptedException if the current thread is interrupted
      * @since 1.2
      */
-    default boolean awaitTermination(Duration timeout) throws InterruptedException {
-        throw new UnsupportedOperationException("awaitTermination");
-    }
+    boolean awaitTermination(Duration timeout) throws InterruptedException;
 
     /**
      * Closes the subscription. The listener is not called again. A call in progress is interrupted and awaited for up

@@ -167,9 +167,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws ConfigurationException if the queue exists with different settings
      * @since 1.1
      */
-    default void createQueue(QueueSettings settings) {
-        throw new UnsupportedOperationException();
-    }
+    void createQueue(QueueSettings settings);
 
     /**
      * Replaces all settings of a queue, so derive them from {@link #queueSettings}. The capacity and the full policy
@@ -181,9 +179,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws NotExecutedException if the queue does not exist
      * @since 1.1
      */
-    default void changeQueue(QueueSettings settings) {
-        throw new UnsupportedOperationException();
-    }
+    void changeQueue(QueueSettings settings);
 
     /**
      * Deletes a queue and its dead letters on all nodes. Applications and configuration files that still refer to the
@@ -194,9 +190,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws NotExecutedException if the queue does not exist, or is not empty and {@code force} is {@code false}
      * @since 1.1
      */
-    default void deleteQueue(String name, boolean force) {
-        throw new UnsupportedOperationException();
-    }
+    void deleteQueue(String name, boolean force);
 
     /**
      * Creates a map explicitly. A map is normally created by the first operation on it, so this call is required only
@@ -206,9 +200,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws ConfigurationException if the map exists with different codecs or different classes
      * @since 1.1
      */
-    default void createMap(MapSettings settings) {
-        throw new UnsupportedOperationException();
-    }
+    void createMap(MapSettings settings);
 
     /**
      * Changes the settings of a map. The time to live can be changed at any time, the codecs and the classes only while
@@ -220,9 +212,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws NotExecutedException if the map does not exist
      * @since 1.1
      */
-    default void changeMap(MapSettings settings) {
-        throw new UnsupportedOperationException();
-    }
+    void changeMap(MapSettings settings);
 
     /**
      * Deletes a map on all nodes. Applications and configuration files that still refer to the map get a
@@ -233,9 +223,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws NotExecutedException if the map does not exist, or is not empty and {@code force} is {@code false}
      * @since 1.1
      */
-    default void deleteMap(String name, boolean force) {
-        throw new UnsupportedOperationException();
-    }
+    void deleteMap(String name, boolean force);
 
     /**
      * Returns the topics that are known to this node.
@@ -257,9 +245,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws ConfigurationException if the name is invalid
      * @since 1.5
      */
-    default <E> DistributedTopic<E> topic(String name, Codec<E> codec) {
-        throw new UnsupportedOperationException("topic");
-    }
+    <E> DistributedTopic<E> topic(String name, Codec<E> codec);
 
     /**
      * Returns a handle for a topic, which is created with the given settings if it does not exist; see
@@ -271,9 +257,7 @@ public interface NGridNode extends AutoCloseable {
      * @return the topic
      * @since 1.5
      */
-    default <E> DistributedTopic<E> topic(TopicSettings settings, Codec<E> codec) {
-        throw new UnsupportedOperationException("topic");
-    }
+    <E> DistributedTopic<E> topic(TopicSettings settings, Codec<E> codec);
 
     /**
      * Creates a topic explicitly, which is required only to recreate a deleted one.
@@ -282,9 +266,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws ConfigurationException if the topic or one of its subscriptions exists with another codec
      * @since 1.5
      */
-    default void createTopic(TopicSettings settings) {
-        throw new UnsupportedOperationException("createTopic");
-    }
+    void createTopic(TopicSettings settings);
 
     /**
      * Changes the settings of a topic. Classes can always be appended, also to those of its subscriptions. Any other
@@ -295,9 +277,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws NotExecutedException if the topic does not exist
      * @since 1.5
      */
-    default void changeTopic(TopicSettings settings) {
-        throw new UnsupportedOperationException("changeTopic");
-    }
+    void changeTopic(TopicSettings settings);
 
     /**
      * Deletes a topic and its temporary subscriptions. Applications and configuration files that still refer to it get
@@ -309,9 +289,7 @@ public interface NGridNode extends AutoCloseable {
      *     {@code false}
      * @since 1.5
      */
-    default void deleteTopic(String name, boolean force) {
-        throw new UnsupportedOperationException("deleteTopic");
-    }
+    void deleteTopic(String name, boolean force);
 
     /**
      * Returns the settings of one queue, as far as this node knows. Does not block.
@@ -321,9 +299,7 @@ public interface NGridNode extends AutoCloseable {
      * @return the settings; empty if this node does not know the queue
      * @since 1.5
      */
-    default Optional<QueueSettings> queueSettings(String name) {
-        throw new UnsupportedOperationException("queueSettings");
-    }
+    Optional<QueueSettings> queueSettings(String name);
 
     /**
      * Blocks until this node has applied every write that was acknowledged before the call. Methods that answer
@@ -334,9 +310,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws OperationTimeoutException if the leader does not answer within {@code operation.timeout}
      * @since 1.5
      */
-    default void catchUp() {
-        throw new UnsupportedOperationException("catchUp");
-    }
+    void catchUp();
 
     /**
      * Returns the feature level of the cluster, as far as this node knows. Does not block.
@@ -344,9 +318,7 @@ public interface NGridNode extends AutoCloseable {
      * @return the level; 0 while it is unknown
      * @since 1.5
      */
-    default int featureLevel() {
-        throw new UnsupportedOperationException("featureLevel");
-    }
+    int featureLevel();
 
     /**
      * Creates a temporary queue. It rejects offers beyond {@link TemporaryQueue#DEFAULT_CAPACITY_BYTES}.
@@ -356,9 +328,7 @@ public interface NGridNode extends AutoCloseable {
      * @return its ownership; close it to delete the queue
      * @since 1.5
      */
-    default <E> TemporaryQueue<E> temporaryQueue(Codec<E> codec) {
-        throw new UnsupportedOperationException("temporaryQueue");
-    }
+    <E> TemporaryQueue<E> temporaryQueue(Codec<E> codec);
 
     /**
      * Continues the ownership of a temporary queue whose node has stopped, or shares it with other owners.
@@ -369,9 +339,7 @@ public interface NGridNode extends AutoCloseable {
      * @return its ownership, which is not {@linkplain TemporaryQueue#isOpen open} if the lease has expired meanwhile
      * @since 1.5
      */
-    default <E> TemporaryQueue<E> resumeTemporaryQueue(String name, Codec<E> codec) {
-        throw new UnsupportedOperationException("resumeTemporaryQueue");
-    }
+    <E> TemporaryQueue<E> resumeTemporaryQueue(String name, Codec<E> codec);
 
     /**
      * Applies acknowledgements, offers and map updates as one atomic operation. Either all parts are applied, in the
@@ -405,9 +373,7 @@ public interface NGridNode extends AutoCloseable {
      * @return the result
      * @since 1.1
      */
-    default AtomicResult atomically(List<? extends AtomicPart> parts) {
-        throw new UnsupportedOperationException("atomically");
-    }
+    AtomicResult atomically(List<? extends AtomicPart> parts);
 
     /**
      * The asynchronous form of {@link #atomically(List)}. It uses no thread while it waits, and the operations that one
@@ -419,9 +385,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
      * @since 1.5
      */
-    default CompletableFuture<AtomicResult> atomicallyAsync(List<? extends AtomicPart> parts) {
-        throw new UnsupportedOperationException("atomicallyAsync");
-    }
+    CompletableFuture<AtomicResult> atomicallyAsync(List<? extends AtomicPart> parts);
 
     /**
      * Applies a list of parts atomically and idempotently. Repeated calls with the same ID apply them only once, even
@@ -436,9 +400,7 @@ public interface NGridNode extends AutoCloseable {
      *     compared
      * @since 1.1
      */
-    default AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts) {
-        throw new UnsupportedOperationException("atomically");
-    }
+    AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts);
 
     /**
      * Returns a handle for the named lock, with {@link DistributedLock#DEFAULT_LEASE}. Does not contact the cluster.
@@ -463,9 +425,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws IllegalArgumentException if the lease is out of range
      * @since 1.4
      */
-    default DistributedLock lock(String name, Duration lease) {
-        throw new UnsupportedOperationException("lock");
-    }
+    DistributedLock lock(String name, Duration lease);
 
     /**
      * Registers an instance of a singleton, with {@link DistributedLock#DEFAULT_LEASE}; see
@@ -512,10 +472,7 @@ public interface NGridNode extends AutoCloseable {
      * @throws NodeClosedException if the node is closing or closed
      * @since 1.5
      */
-    default SingletonRegistration singleton(
-            String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton) {
-        throw new UnsupportedOperationException("singleton");
-    }
+    SingletonRegistration singleton(String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton);
 
     /**
      * Offers an element on a schedule. Each occurrence is offered once in the cluster, however many nodes declare the
@@ -532,9 +489,7 @@ public interface NGridNode extends AutoCloseable {
      *     yet, or the node is closed
      * @since 1.9
      */
-    default ScheduleRegistration schedule(Schedule schedule, AtomicPart offer) {
-        throw new UnsupportedOperationException("schedule");
-    }
+    ScheduleRegistration schedule(Schedule schedule, AtomicPart offer);
 
     /**
      * Adds a listener. The listener is notified once immediately, and then after changes.

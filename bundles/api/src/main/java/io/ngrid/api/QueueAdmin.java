@@ -47,9 +47,7 @@ public interface QueueAdmin<E> {
      * @return the page
      * @since 1.5
      */
-    default ElementPage<E> listBlocked(long fromSequence, int max) {
-        throw new UnsupportedOperationException("listBlocked");
-    }
+    ElementPage<E> listBlocked(long fromSequence, int max);
 
     /**
      * Lists the delayed elements that wait only for the end of a delay, which an offer or a retry has set, like
@@ -60,9 +58,7 @@ public interface QueueAdmin<E> {
      * @return the page
      * @since 1.5
      */
-    default ElementPage<E> listScheduled(long fromSequence, int max) {
-        throw new UnsupportedOperationException("listScheduled");
-    }
+    ElementPage<E> listScheduled(long fromSequence, int max);
 
     /**
      * Returns an element in any state, without removing or decoding it.
@@ -152,7 +148,5 @@ public interface QueueAdmin<E> {
      * @return a scan that has skipped nothing
      * @since 1.5
      */
-    default QueueScan<E> scan() {
-        throw new UnsupportedOperationException("scan");
-    }
+    QueueScan<E> scan();
 }

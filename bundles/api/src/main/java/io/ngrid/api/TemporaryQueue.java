@@ -65,9 +65,7 @@ public interface TemporaryQueue<E> extends AutoCloseable {
      * renews it (see {@link NGridNode#resumeTemporaryQueue}), and otherwise until its lease expires. Afterwards
      * {@link #isOpen} returns {@code false}, {@link #close} has no effect, and no callback starts.
      */
-    default void abandon() {
-        throw new UnsupportedOperationException("abandon");
-    }
+    void abandon();
 
     /**
      * Deletes the queue. If the cluster is unavailable, the queue is deleted when its lease expires. Closing it again

@@ -10,14 +10,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsumerSettingsTest {
     @Test
-    void constructorWithoutRetryDelaysAndGracePeriodUsesTheDefaults() {
-        Duration lease = Duration.ofSeconds(5);
-        assertThat(new ConsumerSettings(2, 3, lease, lease))
-                .isEqualTo(new ConsumerSettings(
-                        2, 3, lease, lease, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofSeconds(10)));
-    }
-
-    @Test
     void copiesKeepTheOtherSettings() {
         Duration minute = Duration.ofMinutes(1);
         assertThat(ConsumerSettings.DEFAULT
@@ -28,7 +20,7 @@ class ConsumerSettingsTest {
                         .withLease(minute)
                         .withHandlingMax(minute))
                 .isEqualTo(new ConsumerSettings(
-                        2, 3, minute, minute, Duration.ofMillis(1), Duration.ofDays(30), Duration.ofHours(1)));
+                        2, 3, minute, minute, Duration.ofMillis(1), Duration.ofDays(30), Duration.ofHours(1), false));
     }
 
     @Test

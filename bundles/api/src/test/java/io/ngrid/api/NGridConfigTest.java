@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,11 @@ class NGridConfigTest {
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(10),
                         Duration.ofHours(1),
-                        false));
+                        Duration.ofHours(1),
+                        Membership.DEFAULT,
+                        Tls.NONE,
+                        false,
+                        Map.of()));
     }
 
     @Test
@@ -129,7 +134,11 @@ class NGridConfigTest {
                         Duration.ofMillis(2),
                         Duration.ofMillis(1),
                         Duration.ofMillis(500),
-                        true));
+                        Duration.ofHours(1),
+                        Membership.DEFAULT,
+                        Tls.NONE,
+                        true,
+                        Map.of()));
     }
 
     @Test

@@ -13,11 +13,7 @@ import org.jspecify.annotations.Nullable;
 record CurrentLeases(CurrentNode nodes) implements HeldEntries.Nodes {
     @Override
     public @Nullable EntryLeases current() {
-        return leasesOf(nodes.get());
-    }
-
-    private static @Nullable EntryLeases leasesOf(@Nullable NGridNode node) {
-        return node instanceof BundleAware aware ? aware.entryLeases() : null;
+        return nodes.get() instanceof BundleAware aware ? aware.entryLeases() : null;
     }
 
     @Override
@@ -27,13 +23,8 @@ record CurrentLeases(CurrentNode nodes) implements HeldEntries.Nodes {
         while (true) {
             NGridNode failed = node;
             node = Uninterruptibly.until(deadline, nanos -> nodes.await(failed, deadline));
-            EntryLeases leases = leasesOf(node);
-            if (leases == null) {
-                throw new NotExecutedException(
-                        "not executed: held entries need the bundle io.ngrid.node in version 1.9 or later");
-            }
             try {
-                return call.apply(leases);
+                return call.apply(((BundleAware) node).entryLeases());
             } catch (NotExecutedException e) {
                 if (!RetryingInvocationHandler.isNodeClosed(e)) {
                     throw e;

@@ -94,7 +94,7 @@ enum CallbackKind {
     }
 
     private static final ConsumerSettings SHORT_TIMEOUTS =
-            new ConsumerSettings(1, 0, Duration.ofSeconds(2), Duration.ofSeconds(2));
+            ConsumerSettings.DEFAULT.withLease(Duration.ofSeconds(2)).withHandlingMax(Duration.ofSeconds(2));
 
     final Class<?> type;
     final RunsOn runsOn;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A node whose queues and maps return scripted responses. */
-final class FakeNode implements NGridNode {
+final class FakeNode implements PartialNode {
     /** Produces the response to a call. */
     @FunctionalInterface
     interface Answers {

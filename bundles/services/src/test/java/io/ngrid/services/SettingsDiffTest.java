@@ -52,8 +52,20 @@ class SettingsDiffTest {
                 List.of(),
                 9,
                 FullPolicy.DROP_OLDEST,
-                new DeliverySettings(5, Duration.ofHours(36), 512L << 20, true, "failed"));
-        QueueSettings cluster = queue(7, new DeliverySettings(0, Duration.ofSeconds(90), 1_000L, false, "orders.dlq"));
+                DeliverySettings.UNSET
+                        .withMaxDeliveries(5)
+                        .withElementTtl(Duration.ofHours(36))
+                        .withCapacityBytes(512L << 20)
+                        .withStrict(true)
+                        .withDeadLetters("failed"));
+        QueueSettings cluster = queue(
+                7,
+                DeliverySettings.UNSET
+                        .withMaxDeliveries(0)
+                        .withElementTtl(Duration.ofSeconds(90))
+                        .withCapacityBytes(1_000L)
+                        .withStrict(false)
+                        .withDeadLetters("orders.dlq"));
 
         assertThat(differences(ObjectKind.QUEUE, file, cluster))
                 .isEqualTo("capacity = 9 (cluster: 7), capacity.bytes = 512MB (cluster: 1000),"
@@ -81,7 +93,12 @@ class SettingsDiffTest {
 
     @Test
     void ignoresUnsetSettings() {
-        DeliverySettings all = new DeliverySettings(5, Duration.ofHours(1), 10L, true, "failed");
+        DeliverySettings all = DeliverySettings.UNSET
+                .withMaxDeliveries(5)
+                .withElementTtl(Duration.ofHours(1))
+                .withCapacityBytes(10L)
+                .withStrict(true)
+                .withDeadLetters("failed");
         assertThat(differences(ObjectKind.QUEUE, ORDERS, ORDERS.with(all))).isEmpty();
         assertThat(differences(ObjectKind.QUEUE, ORDERS, ORDERS.withCapacity(7)))
                 .isEmpty();

@@ -71,7 +71,6 @@ record ArchitectureRules(String base) {
     /** The entry points for plain Java in other packages. The classes in their signatures count as used. */
     private static final Set<String> PUBLIC_CLASSES = Set.of(
             "amqp.server.AmqpServers",
-            "spi.view.TextOperations",
             "jms.client.NGridConnectionFactory",
             "jms.client.NGridInitialContextFactory",
             "json.JsonCodecs",

@@ -225,7 +225,7 @@ final class ManagementOperations {
             row(CLUSTER, "node-remove --force node-2", "Node.remove node-2", "POST cluster/remove node=node-2"),
             row(CLUSTER, "kept-files-delete --force kept-00000000", "Node.deleteKeptFiles kept-00000000"),
             row(CLUSTER, "quorum-set 1", "Node.changeReplicationQuorum majority"),
-            row(CLUSTER, "level-raise", "upgrade", "Node.upgrade", "Node.upgradeWithoutAbsent", "POST cluster/upgrade"),
+            row(CLUSTER, "level-raise", "Node.upgrade", "Node.upgradeWithoutAbsent", "POST cluster/upgrade"),
             row(CLUSTER, "Node.forceRecover yes-lose-what-only-missing-nodes-have"));
 
     /** These do not reach a node. */

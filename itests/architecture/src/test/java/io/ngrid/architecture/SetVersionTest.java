@@ -80,7 +80,11 @@ class SetVersionTest {
     }
 
     @Test
-    void raisesTheStableBundlesWithTheApiAndKeepsItsReleasedVersions() throws Exception {
+    void raisesTheStableBundlesWithTheApiAndKeepsItsPreviousVersion() throws Exception {
+        String previous = Manual.matches(
+                        Pattern.compile("(?m)^Export-Package: ([^,\\s]+)"), Manual.read("bundles/api/bnd.bnd"))
+                .get(0)
+                .group(1);
         run("91.2.0 api", 0);
         run("91.2.0 api", 0);
 
@@ -101,7 +105,7 @@ class SetVersionTest {
         assertThat(copy.resolve("bundles/api/bnd.bnd"))
                 .content()
                 .containsOnlyOnce("91.2.0")
-                .contains("Export-Package: io.ngrid.api;version=91.2.0, ", "version=1.5.0");
+                .contains("Export-Package: io.ngrid.api;version=91.2.0, " + previous + "\n");
         assertThat(packageInfo("api")).content().contains("@Version(\"91.2.0\")");
         assertThat(packageInfo("operations/management")).content().doesNotContain("91.2.0");
     }

@@ -46,7 +46,8 @@ final class ConsumerWorkload {
         this.plan = plan;
         this.recorder = recorder;
         this.random = new SplittableRandom(plan.seed());
-        DeliverySettings deliveries = new DeliverySettings(random.nextInt(4), null, null, random.nextInt(4) == 0, null);
+        DeliverySettings deliveries =
+                DeliverySettings.UNSET.withMaxDeliveries(random.nextInt(4)).withStrict(random.nextInt(4) == 0);
         this.settings = QueueSettings.of(DeliveryMonitor.QUEUE, "bytes").with(deliveries);
         this.expiry = plan.seed() % 2 == 0 ? new ExpiryWorkload(cluster, plan, recorder) : null;
         this.operators =

@@ -4,7 +4,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** A node that attributes consumers and audit events to bundles. */
 public interface BundleAware {
@@ -51,17 +50,7 @@ public interface BundleAware {
      *
      * @since 1.9
      */
-    default void awaitCatalog() {
-        catchUp();
-    }
-
-    /**
-     * The name of {@link #awaitCatalog} in the node and services bundles before 1.9. On later nodes this is {@link NGridNode#catchUp}, after
-     * whose exceptions those services retry.
-     *
-     * @since 1.5
-     */
-    default void catchUp() {}
+    void awaitCatalog();
 
     /**
      * Sets the source of the problems in the node's report.
@@ -69,15 +58,13 @@ public interface BundleAware {
      * @param problems called about once a second; must not block
      * @since 1.5
      */
-    default void reportProblems(Supplier<List<ContainerProblem>> problems) {}
+    void reportProblems(Supplier<List<ContainerProblem>> problems);
 
     /**
      * Returns the node's operations on held entries.
      *
-     * @return null for a node of an earlier release
+     * @return the operations
      * @since 1.9
      */
-    default @Nullable EntryLeases entryLeases() {
-        return null;
-    }
+    EntryLeases entryLeases();
 }

@@ -120,12 +120,10 @@ public interface EntryLeases {
     /**
      * See {@link io.ngrid.api.NGridNode#canServe}.
      *
-     * @return always true for a node of an earlier release
+     * @return whether the node can serve calls
      * @since 1.10
      */
-    default boolean canServe() {
-        return true;
-    }
+    boolean canServe();
 
     /**
      * Returns whether entries can have an {@link Owner}.
@@ -161,9 +159,7 @@ public interface EntryLeases {
      * @return the new version, or 0 if the entry does not have the expected one
      * @since 1.10
      */
-    default CompletableFuture<Long> putAsync(String map, Lease lease, byte[] value, @Nullable Owner owner) {
-        throw new UnsupportedOperationException("putAsync");
-    }
+    CompletableFuture<Long> putAsync(String map, Lease lease, byte[] value, @Nullable Owner owner);
 
     /**
      * Like {@link #renew}, for owners. Requires {@link #supportsOwners}.
@@ -173,9 +169,7 @@ public interface EntryLeases {
      * @return the positions of the listed entries that do not have the expected version, counted through all renewals
      * @since 1.10
      */
-    default CompletableFuture<List<Integer>> renewOwners(String map, List<Renewal> renewals) {
-        throw new UnsupportedOperationException("renewOwners");
-    }
+    CompletableFuture<List<Integer>> renewOwners(String map, List<Renewal> renewals);
 
     /**
      * Removes all entries of an owner. Requires {@link #supportsOwners}.
@@ -185,19 +179,16 @@ public interface EntryLeases {
      * @return completes when the cluster has begun to remove them
      * @since 1.10
      */
-    default CompletableFuture<?> release(String map, UUID owner) {
-        throw new UnsupportedOperationException("release");
-    }
+    CompletableFuture<?> release(String map, UUID owner);
 
     /**
      * Examines this node's replica.
      *
      * @param map the name of the map
      * @param lease the entry; a replica that has not applied its version gives no result
-     * @return null if the replica does not have the map, and for a node of an earlier release
+     * @return null if the replica does not have the map
      * @since 1.10
      */
-    default @Nullable Stored find(String map, Lease lease) {
-        return null;
-    }
+    @Nullable
+    Stored find(String map, Lease lease);
 }

@@ -56,7 +56,7 @@ public interface WorkerDelivery {
      *
      * @param delay the time until the element becomes available
      * @param reason describes the failure
-     * @param trace ignored by the nodes of earlier releases
+     * @param trace the stack trace of the failure
      * @since 1.11
      */
     default void fail(Duration delay, String reason, StackTraceText trace) {

@@ -335,7 +335,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    private @Nullable EntryLeases entryLeases() {
+    private EntryLeases entryLeases() {
         return ((BundleAware) current.node()).entryLeases();
     }
 

@@ -245,8 +245,7 @@ class LeaseKindsTest {
     private Kind workerDelivery() {
         DistributedQueue<String> jobs = node.queue("jobs", Codecs.string());
         jobs.add("job");
-        QueueConsumer worker =
-                jobs.consume(new ConsumerSettings(1, 0, LEASE, Duration.ofHours(1)), job -> finishWork.get());
+        QueueConsumer worker = jobs.consume(ConsumerSettings.DEFAULT.withLease(LEASE), job -> finishWork.get());
         await().until(() -> firstDeliveryDeadline("jobs") != ENDED);
         return new Kind("worker delivery", false, () -> firstDeliveryDeadline("jobs"), worker);
     }

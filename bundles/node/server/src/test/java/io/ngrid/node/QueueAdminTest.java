@@ -237,7 +237,8 @@ class QueueAdminTest {
     void workerWaitsDuringAPause() throws InterruptedException {
         DistributedQueue<String> queue = queue("worked");
         BlockingQueue<String> handled = new LinkedBlockingQueue<>();
-        QueueConsumer worker = QueueConsumer.start(queue, new ConsumerSettings(1, 0, HOUR, HOUR), handled::add);
+        QueueConsumer worker = QueueConsumer.start(
+                queue, ConsumerSettings.DEFAULT.withLease(HOUR).withHandlingMax(HOUR), handled::add);
         try (worker) {
             queue.add("before");
             assertThat(handled.take()).isEqualTo("before");

@@ -313,7 +313,6 @@ class ThreeNodesTest {
             DistributedMap<byte[], byte[]> entries = managed.map(settings, Codecs.bytes(), Codecs.bytes());
             assertThat(queue.browse(0, 10)).hasSize(3);
             assertThat(queue.peek()).asString().isEqualTo("x");
-            assertReadsAsText(nodes.node(node));
             assertThat(queue.admin().list(ElementState.READY, 0, 10).elements()).hasSize(3);
             assertThat(entries.keySet().stream().map(Codecs.string()::decode)).containsExactly("key");
             assertThat(entries.get(Codecs.string().encode("key"))).asString().isEqualTo("value");
@@ -391,14 +390,5 @@ class ThreeNodesTest {
         for (int node = 1; node <= 3; node++) {
             assertThat(nodes.node(node).state()).isIn(NodeState.LEADER, NodeState.FOLLOWER);
         }
-    }
-
-    @SuppressWarnings("deprecation") // programs may still use it
-    private static void assertReadsAsText(NGridNode node) {
-        var text = new io.ngrid.spi.view.TextOperations(node);
-        assertThat(text.browse("looked-at", 0, 10)).hasSize(3);
-        assertThat(text.peek("looked-at")).isEqualTo("x");
-        assertThat(text.keys("looked-at", 10)).containsExactly("key");
-        assertThat(text.get("looked-at", "key")).isEqualTo("value");
     }
 }

@@ -1,7 +1,5 @@
 package io.ngrid.management;
 
-import javax.management.ConstructorParameters;
-
 /**
  * The consumers of one queue in one bundle, or behind one gateway, on one node.
  *
@@ -24,30 +22,4 @@ public record ConsumerInfo(
         int remote,
         int held,
         long longestSequence,
-        long longestMillis) {
-    /** JMX ignores the canonical constructor unless it is annotated like the others. */
-    @ConstructorParameters({
-        "queue",
-        "node",
-        "bundle",
-        "idleMillis",
-        "handling",
-        "remote",
-        "held",
-        "longestSequence",
-        "longestMillis"
-    })
-    public ConsumerInfo {}
-
-    /** Describes consumers that hold nothing. A proxy uses this for the data of an older node. */
-    @ConstructorParameters({"queue", "node", "bundle", "idleMillis", "handling", "remote"})
-    public ConsumerInfo(String queue, String node, String bundle, long idleMillis, LatencyInfo handling, int remote) {
-        this(queue, node, bundle, idleMillis, handling, remote, 0, -1, 0);
-    }
-
-    /** Describes a bundle. JMX proxies use this constructor for nodes before 1.5. */
-    @ConstructorParameters({"queue", "node", "bundle", "idleMillis", "handling"})
-    public ConsumerInfo(String queue, String node, String bundle, long idleMillis, LatencyInfo handling) {
-        this(queue, node, bundle, idleMillis, handling, 0);
-    }
-}
+        long longestMillis) {}

@@ -1,7 +1,5 @@
 package io.ngrid.management;
 
-import javax.management.ConstructorParameters;
-
 /**
  * A held lock or a running singleton.
  *
@@ -14,14 +12,4 @@ import javax.management.ConstructorParameters;
  * @param broken whether an operator has forbidden further renewals
  */
 public record LockInfo(
-        String name, long token, String node, String owner, long leaseMillis, long remainingMillis, boolean broken) {
-    /** Describes a lock that is not broken. JMX proxies use this constructor for nodes before 1.5. */
-    @ConstructorParameters({"name", "token", "node", "owner", "leaseMillis", "remainingMillis"})
-    public LockInfo(String name, long token, String node, String owner, long leaseMillis, long remainingMillis) {
-        this(name, token, node, owner, leaseMillis, remainingMillis, false);
-    }
-
-    /** Describes a lock. JMX ignores the canonical constructor unless it is annotated like the other one. */
-    @ConstructorParameters({"name", "token", "node", "owner", "leaseMillis", "remainingMillis", "broken"})
-    public LockInfo {}
-}
+        String name, long token, String node, String owner, long leaseMillis, long remainingMillis, boolean broken) {}

@@ -1,7 +1,5 @@
 package io.ngrid.management;
 
-import javax.management.ConstructorParameters;
-
 /**
  * A node of the cluster.
  *
@@ -44,90 +42,4 @@ public record NodeInfo(
         long diskTotalBytes,
         String certificateExpiry,
         int consumers,
-        long unreachableMillis) {
-    /** JMX ignores the canonical constructor unless it is annotated like the others. */
-    @ConstructorParameters({
-        "node",
-        "address",
-        "state",
-        "reason",
-        "leader",
-        "memberRole",
-        "version",
-        "lagEntries",
-        "disk",
-        "reportAgeMillis",
-        "writes",
-        "reads",
-        "fsyncs",
-        "acks",
-        "diskFreeBytes",
-        "diskTotalBytes",
-        "certificateExpiry",
-        "consumers",
-        "unreachableMillis"
-    })
-    public NodeInfo {}
-
-    /** Describes a node without a known time of disconnection. A proxy uses this for the data of an older node. */
-    @ConstructorParameters({
-        "node",
-        "address",
-        "state",
-        "reason",
-        "leader",
-        "memberRole",
-        "version",
-        "lagEntries",
-        "disk",
-        "reportAgeMillis",
-        "writes",
-        "reads",
-        "fsyncs",
-        "acks",
-        "diskFreeBytes",
-        "diskTotalBytes",
-        "certificateExpiry",
-        "consumers"
-    })
-    public NodeInfo(
-            String node,
-            String address,
-            String state,
-            String reason,
-            boolean leader,
-            String memberRole,
-            String version,
-            long lagEntries,
-            String disk,
-            long reportAgeMillis,
-            LatencyInfo writes,
-            LatencyInfo reads,
-            LatencyInfo fsyncs,
-            LatencyInfo acks,
-            long diskFreeBytes,
-            long diskTotalBytes,
-            String certificateExpiry,
-            int consumers) {
-        this(
-                node,
-                address,
-                state,
-                reason,
-                leader,
-                memberRole,
-                version,
-                lagEntries,
-                disk,
-                reportAgeMillis,
-                writes,
-                reads,
-                fsyncs,
-                acks,
-                diskFreeBytes,
-                diskTotalBytes,
-                certificateExpiry,
-                consumers,
-                -1);
-    }
-}
+        long unreachableMillis) {}

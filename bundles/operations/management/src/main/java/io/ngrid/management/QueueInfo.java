@@ -1,7 +1,5 @@
 package io.ngrid.management;
 
-import javax.management.ConstructorParameters;
-
 /**
  * The current figures of a queue.
  *
@@ -34,70 +32,4 @@ public record QueueInfo(
         long oldestMillis,
         int consumers,
         long handlingP99Micros,
-        long blocked) {
-    /** JMX ignores the canonical constructor unless it is annotated like the others. */
-    @ConstructorParameters({
-        "name",
-        "source",
-        "codec",
-        "paused",
-        "ready",
-        "delayed",
-        "inFlight",
-        "deadLetters",
-        "offeredPerSecond",
-        "takenPerSecond",
-        "oldestMillis",
-        "consumers",
-        "handlingP99Micros",
-        "blocked"
-    })
-    public QueueInfo {}
-
-    /** Describes a queue without blocked elements. A proxy uses this for the data of an older node. */
-    @ConstructorParameters({
-        "name",
-        "source",
-        "codec",
-        "paused",
-        "ready",
-        "delayed",
-        "inFlight",
-        "deadLetters",
-        "offeredPerSecond",
-        "takenPerSecond",
-        "oldestMillis",
-        "consumers",
-        "handlingP99Micros"
-    })
-    public QueueInfo(
-            String name,
-            String source,
-            String codec,
-            boolean paused,
-            long ready,
-            long delayed,
-            long inFlight,
-            long deadLetters,
-            double offeredPerSecond,
-            double takenPerSecond,
-            long oldestMillis,
-            int consumers,
-            long handlingP99Micros) {
-        this(
-                name,
-                source,
-                codec,
-                paused,
-                ready,
-                delayed,
-                inFlight,
-                deadLetters,
-                offeredPerSecond,
-                takenPerSecond,
-                oldestMillis,
-                consumers,
-                handlingP99Micros,
-                0);
-    }
-}
+        long blocked) {}

@@ -29,6 +29,7 @@ import io.ngrid.spi.view.Schedules;
 import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.FakeTlsGateway;
 import io.ngrid.testkit.OpensslFiles;
+import io.ngrid.testkit.RecordBuilder;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayInputStream;
@@ -122,27 +123,11 @@ class MetricsServletTest {
     void nodeThatARestartDoesNotRepairIsLiveAndHidesTheReason(NodeState state) {
         NodeView node = (NodeView) cluster(1).start(1);
         NodeStatus real = node.status();
-        NodeStatus failed = new NodeStatus(
-                real.node(),
-                real.address(),
-                real.cluster(),
-                real.clusterId(),
-                real.storageId(),
-                state,
-                "cannot read /secret",
-                null,
-                real.epoch(),
-                real.voters(),
-                real.role(),
-                real.quorums(),
-                real.log(),
-                real.applied(),
-                real.disk(),
-                real.activity(),
-                real.featureLevel(),
-                List.of(),
-                List.of(),
-                List.of());
+        NodeStatus failed = RecordBuilder.from(real)
+                .with("state", state)
+                .with("reason", "cannot read /secret")
+                .with("leader", null)
+                .build();
         management = new ManagementService(Exchange.proxy(
                 NodeView.class,
                 (self, call, arguments) -> call.getName().equals("status") ? failed : call.invoke(node, arguments)));

@@ -9,14 +9,14 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "ngrid",
         name = "level-raise",
         description = "Raises the feature level to the highest that all nodes support; prevents downgrades")
-public class LevelRaiseCommand extends NodeCommand {
+public final class LevelRaiseCommand extends NodeCommand {
     @Option(
             name = "--without-absent",
             description = "Do not wait for disconnected nodes; they are rejected if they return with an older version")
     private boolean withoutAbsent;
 
     @Override
-    final void run(Output out) {
+    void run(Output out) {
         out.print(cluster().upgrade(withoutAbsent));
     }
 }

@@ -38,6 +38,7 @@ import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.Views;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
@@ -145,23 +146,17 @@ class CommandsTest {
                 0,
                 0,
                 settings,
-                new NodeStatus.DeliveryView(
-                        "orders.dlq",
-                        2,
-                        1 + blocked,
-                        dead,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        "",
-                        blocked,
-                        blocked == 0 ? null : new NodeStatus.Blocker(61, 8, false, 0),
-                        null),
+                Views.deliveries("orders.dlq")
+                        .with("inFlight", 2)
+                        .with("delayed", 1 + blocked)
+                        .with("dead", dead)
+                        .with("blocked", blocked)
+                        .with("blocker", blocked == 0 ? null : new NodeStatus.Blocker(61, 8, false, 0))
+                        .build(),
                 0,
                 0,
-                paused);
+                paused,
+                ORDERS);
     }
 
     /** Injects a field, as Karaf does. */
@@ -623,7 +618,7 @@ class CommandsTest {
 
     @Test
     void listsCurrentLocksAndRaisesTheirTokens() {
-        results.put("locks", List.of(new LockView("report", 42, "node-2", "shop [7]", 15_000, 12_500)));
+        results.put("locks", List.of(new LockView("report", 42, "node-2", "shop [7]", 15_000, 12_500, false)));
         assertThat(run(new LockListCommand(), "noFormat", true).split(" *\t"))
                 .containsExactly("report", "node-2", "42", "15.0 s", "12.5 s", "shop [7]");
         assertThat(caughtUp).isTrue();

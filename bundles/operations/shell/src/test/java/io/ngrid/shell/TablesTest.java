@@ -17,14 +17,19 @@ import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.QueueResources;
+import io.ngrid.spi.view.Stability;
+import io.ngrid.testkit.RecordBuilder;
+import io.ngrid.testkit.Views;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +56,7 @@ class TablesTest {
             4,
             List.of(ONE, TWO),
             MemberRole.VOTER,
-            new NodeStatus.QuorumView(2, 2, 1, 2, true),
+            Views.quorums(2, 2, 1, 2, true),
             new NodeStatus.LogView(1, 10, 10, 9, 10, 3),
             new NodeStatus.AppliedView(
                     8,
@@ -61,8 +66,8 @@ class TablesTest {
                     70,
                     1000,
                     new QueueResources(5, 65_536, "node-2", "its heap is small", List.of())),
-            new NodeStatus.DiskView(4096, DiskHealth.SLOW, "", 5, 120, 300),
-            new NodeStatus.ActivityView(1, 1, 0, 0, 60_000, 0),
+            new NodeStatus.DiskView(4096, DiskHealth.SLOW, "", 5, 120, 300, 0),
+            new NodeStatus.ActivityView(1, 1, 0, 0, 60_000, 0, Stability.UNDISTURBED),
             1,
             List.of(new NodeStatus.PeerView(
                     TWO,
@@ -94,9 +99,21 @@ class TablesTest {
                             4,
                             1,
                             DeliverySettings.UNSET.withElementTtl(Duration.ofHours(1)),
-                            new NodeStatus.DeliveryView("orders.dlq", 11, 12, 2, 14, 15, 16, 17, 18_500, "node-2"),
+                            Views.deliveries("orders.dlq")
+                                    .with("inFlight", 11)
+                                    .with("delayed", 12)
+                                    .with("dead", 2)
+                                    .with("acked", 14)
+                                    .with("expired", 15)
+                                    .with("dropped", 16)
+                                    .with("redelivered", 17)
+                                    .with("oldestMillis", 18_500)
+                                    .with("oldestHolder", "node-2")
+                                    .build(),
                             1_234.4,
-                            1.25),
+                            1.25,
+                            false,
+                            "orders"),
                     new NodeStatus.QueueView(
                             "orders.dlq",
                             "bytes",
@@ -110,10 +127,14 @@ class TablesTest {
                             DeliverySettings.UNSET,
                             NodeStatus.DeliveryView.NONE,
                             0,
-                            0)),
+                            0,
+                            false,
+                            "orders.dlq")),
             List.of(new NodeStatus.MapView("prices", "string", List.of(), "bytes", List.of(), 3, 40, 5, 2, 424)),
             Duration.ZERO,
-            "1.0.0");
+            "1.0.0",
+            List.of(),
+            List.of());
 
     /** The same node with other queues. */
     static NodeStatus status(List<NodeStatus.QueueView> queues) {
@@ -149,29 +170,13 @@ class TablesTest {
             int level,
             NodeStatus.AppliedView applied,
             List<NodeStatus.MapView> maps) {
-        return new NodeStatus(
-                STATUS.node(),
-                STATUS.address(),
-                STATUS.cluster(),
-                STATUS.clusterId(),
-                STATUS.storageId(),
-                STATUS.state(),
-                STATUS.reason(),
-                STATUS.leader(),
-                STATUS.epoch(),
-                STATUS.voters(),
-                STATUS.role(),
-                STATUS.quorums(),
-                STATUS.log(),
-                applied,
-                STATUS.disk(),
-                STATUS.activity(),
-                level,
-                peers,
-                queues,
-                maps,
-                STATUS.downtimeMax(),
-                STATUS.version());
+        return RecordBuilder.from(STATUS)
+                .with("applied", applied)
+                .with("featureLevel", level)
+                .with("peers", peers)
+                .with("queues", queues)
+                .with("maps", maps)
+                .build();
     }
 
     private static NodeStatus.PeerView peer(String id, boolean connected, String version) {
@@ -362,7 +367,9 @@ class TablesTest {
                 -1,
                 0,
                 0,
-                180_000);
+                180_000,
+                Integrity.NONE,
+                BackupStatus.OFF);
         assertThat(onTerminal(NodeTables.members(status(List.of(lost), List.of()), List.of(summary))))
                 .containsPattern("node-3 +UNREACHABLE +false \\(3 min\\)");
     }
@@ -532,7 +539,9 @@ class TablesTest {
                 1L << 32,
                 Instant.parse("2030-01-31T12:00:00Z").toEpochMilli(),
                 0,
-                -1);
+                -1,
+                Integrity.NONE,
+                BackupStatus.OFF);
         assertThat(onTerminal(NodeTables.statistics(List.of(slow))))
                 .containsPattern("node-1 +LEADER +2.5 ms +- +1.5 s +250 ms +1.5 GiB +2030-01-31");
     }
@@ -555,7 +564,7 @@ class TablesTest {
                 NodeTables.files(
                         new StorageReport(List.of(new FileCheck(name, text, 1, 2, FileCheck.Verdict.TORN, text)))),
                 QueueTables.list(STATUS, List.of()),
-                QueueTables.consumers(List.of(new ConsumerReport(name, name, name, 1, Latency.NONE)), List.of()),
+                QueueTables.consumers(List.of(Views.consumer(name, name, name, 1, Latency.NONE)), List.of()),
                 ElementTables.list(List.of(element)),
                 ElementTables.details(element),
                 ElementTables.deadLetters(List.of(new DeadLetter(1, 2, text, name, Duration.ofDays(3)))),

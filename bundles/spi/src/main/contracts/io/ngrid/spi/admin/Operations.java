@@ -55,7 +55,7 @@ public final class Operations {
             new Operation(ADMIN, as("node-remove"), as("Node.remove"), as("POST cluster/remove")),
             new Operation(
                     ADMIN,
-                    as("level-raise", "upgrade"),
+                    as("level-raise"),
                     as("Node.upgrade", "Node.upgradeWithoutAbsent"),
                     as("POST cluster/upgrade")),
             new Operation(ADMIN, as("quorum-set"), as("Node.changeReplicationQuorum"), DURABILITY),

@@ -22,16 +22,6 @@ public record ConsumerReport(
         long longestSequence,
         long longestMillis) {
 
-    /** Creates the report of a consumer that holds nothing. */
-    public ConsumerReport(String queue, String node, String bundle, long idleMillis, Latency handling, int remote) {
-        this(queue, node, bundle, idleMillis, handling, remote, 0, -1, 0);
-    }
-
-    /** Creates the report of a bundle. */
-    public ConsumerReport(String queue, String node, String bundle, long idleMillis, Latency handling) {
-        this(queue, node, bundle, idleMillis, handling, 0);
-    }
-
     /** The number of consumers that it stands for. A bundle counts as one. */
     public int count() {
         return Math.max(1, remote);

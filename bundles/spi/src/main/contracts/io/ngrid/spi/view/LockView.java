@@ -19,9 +19,4 @@ public record LockView(
      * @since 1.10
      */
     public static final String BACKUP = "ngrid.backup";
-
-    /** Describes a lock that is not broken. */
-    public LockView(String name, long token, String node, String owner, long leaseMillis, long remainingMillis) {
-        this(name, token, node, owner, leaseMillis, remainingMillis, false);
-    }
 }

@@ -65,150 +65,6 @@ public record NodeStatus(
         String version,
         List<TopicView> topics,
         List<TemporaryQueueView> temporaryQueues) {
-    /** Creates a status without topics and temporary queues. */
-    public NodeStatus(
-            NodeId node,
-            String address,
-            String cluster,
-            String clusterId,
-            String storageId,
-            NodeState state,
-            String reason,
-            @Nullable NodeId leader,
-            long epoch,
-            List<NodeId> voters,
-            MemberRole role,
-            QuorumView quorums,
-            LogView log,
-            AppliedView applied,
-            DiskView disk,
-            ActivityView activity,
-            int featureLevel,
-            List<PeerView> peers,
-            List<QueueView> queues,
-            List<MapView> maps,
-            Duration downtimeMax,
-            String version) {
-        this(
-                node,
-                address,
-                cluster,
-                clusterId,
-                storageId,
-                state,
-                reason,
-                leader,
-                epoch,
-                voters,
-                role,
-                quorums,
-                log,
-                applied,
-                disk,
-                activity,
-                featureLevel,
-                peers,
-                queues,
-                maps,
-                downtimeMax,
-                version,
-                List.of(),
-                List.of());
-    }
-
-    /** A status with an empty version. */
-    public NodeStatus(
-            NodeId node,
-            String address,
-            String cluster,
-            String clusterId,
-            String storageId,
-            NodeState state,
-            String reason,
-            @Nullable NodeId leader,
-            long epoch,
-            List<NodeId> voters,
-            MemberRole role,
-            QuorumView quorums,
-            LogView log,
-            AppliedView applied,
-            DiskView disk,
-            ActivityView activity,
-            int featureLevel,
-            List<PeerView> peers,
-            List<QueueView> queues,
-            List<MapView> maps,
-            Duration downtimeMax) {
-        this(
-                node,
-                address,
-                cluster,
-                clusterId,
-                storageId,
-                state,
-                reason,
-                leader,
-                epoch,
-                voters,
-                role,
-                quorums,
-                log,
-                applied,
-                disk,
-                activity,
-                featureLevel,
-                peers,
-                queues,
-                maps,
-                downtimeMax,
-                "");
-    }
-
-    /** A status in which no downtime counts. */
-    public NodeStatus(
-            NodeId node,
-            String address,
-            String cluster,
-            String clusterId,
-            String storageId,
-            NodeState state,
-            String reason,
-            @Nullable NodeId leader,
-            long epoch,
-            List<NodeId> voters,
-            MemberRole role,
-            QuorumView quorums,
-            LogView log,
-            AppliedView applied,
-            DiskView disk,
-            ActivityView activity,
-            int featureLevel,
-            List<PeerView> peers,
-            List<QueueView> queues,
-            List<MapView> maps) {
-        this(
-                node,
-                address,
-                cluster,
-                clusterId,
-                storageId,
-                state,
-                reason,
-                leader,
-                epoch,
-                voters,
-                role,
-                quorums,
-                log,
-                applied,
-                disk,
-                activity,
-                featureLevel,
-                peers,
-                queues,
-                maps,
-                Duration.ZERO);
-    }
 
     /**
      * Looks up a queue, which may be temporary.
@@ -258,20 +114,7 @@ public record NodeStatus(
             boolean writesAllowed,
             boolean isEnough,
             int mayFail,
-            String warning) {
-        /** The view of a cluster in which every reachable voter is healthy. */
-        public QuorumView(int replication, int election, int commit, int heard, boolean writesAllowed) {
-            this(
-                    replication,
-                    election,
-                    commit,
-                    heard,
-                    writesAllowed,
-                    heard > 0 && heard >= Math.max(replication, election),
-                    Math.max(0, heard - Math.max(replication, election)),
-                    "");
-        }
-    }
+            String warning) {}
 
     /**
      * The log.
@@ -305,13 +148,7 @@ public record NodeStatus(
             String hash,
             long mapsBytes,
             long mapsMaxBytes,
-            QueueResources queueResources) {
-        /** Creates a view without the resources of queues. */
-        public AppliedView(
-                long index, long checkpointIndex, long agreedIndex, String hash, long mapsBytes, long mapsMaxBytes) {
-            this(index, checkpointIndex, agreedIndex, hash, mapsBytes, mapsMaxBytes, QueueResources.NONE);
-        }
-    }
+            QueueResources queueResources) {}
 
     /**
      * The data directory.
@@ -331,13 +168,7 @@ public record NodeStatus(
             long fsyncs,
             long lastFsyncMicros,
             long maxFsyncMicros,
-            long copyBytes) {
-        /** Creates the view of a node without a checkpoint. */
-        public DiskView(
-                long bytes, DiskHealth health, String note, long fsyncs, long lastFsyncMicros, long maxFsyncMicros) {
-            this(bytes, health, note, fsyncs, lastFsyncMicros, maxFsyncMicros, 0);
-        }
-    }
+            long copyBytes) {}
 
     /**
      * Counters and pending work.
@@ -357,25 +188,7 @@ public record NodeStatus(
             long pendingProposals,
             long uptimeMillis,
             long failedHandshakes,
-            Stability stability) {
-        /** Creates the view of a node that has observed no disruptions. */
-        public ActivityView(
-                long elections,
-                long leaderChanges,
-                long pendingOperations,
-                long pendingProposals,
-                long uptimeMillis,
-                long failedHandshakes) {
-            this(
-                    elections,
-                    leaderChanges,
-                    pendingOperations,
-                    pendingProposals,
-                    uptimeMillis,
-                    failedHandshakes,
-                    Stability.UNDISTURBED);
-        }
-    }
+            Stability stability) {}
 
     /**
      * A peer.
@@ -416,45 +229,7 @@ public record NodeStatus(
             long reconnects,
             long silentMillis,
             boolean tls,
-            String version) {
-        /** A peer with an empty version. */
-        public PeerView(
-                NodeId node,
-                String address,
-                boolean connected,
-                boolean voter,
-                MemberRole role,
-                String storageId,
-                DiskHealth disk,
-                long matchIndex,
-                long lagEntries,
-                long lagBytes,
-                long outboundBytes,
-                long bytesIn,
-                long bytesOut,
-                long reconnects,
-                long silentMillis,
-                boolean tls) {
-            this(
-                    node,
-                    address,
-                    connected,
-                    voter,
-                    role,
-                    storageId,
-                    disk,
-                    matchIndex,
-                    lagEntries,
-                    lagBytes,
-                    outboundBytes,
-                    bytesIn,
-                    bytesOut,
-                    reconnects,
-                    silentMillis,
-                    tls,
-                    "");
-        }
-    }
+            String version) {}
 
     /**
      * A queue, as applied on this node.
@@ -495,72 +270,6 @@ public record NodeStatus(
         public long readyOrDelayed() {
             return size + deliveries.delayed();
         }
-
-        /** Creates the view of a queue that applications know by its name. */
-        public QueueView(
-                String name,
-                String codec,
-                List<String> classes,
-                long size,
-                long capacity,
-                FullPolicy fullPolicy,
-                long offered,
-                long polled,
-                long waiters,
-                DeliverySettings settings,
-                DeliveryView deliveries,
-                double offeredPerSecond,
-                double takenPerSecond,
-                boolean paused) {
-            this(
-                    name,
-                    codec,
-                    classes,
-                    size,
-                    capacity,
-                    fullPolicy,
-                    offered,
-                    polled,
-                    waiters,
-                    settings,
-                    deliveries,
-                    offeredPerSecond,
-                    takenPerSecond,
-                    paused,
-                    name);
-        }
-
-        /** Creates the view of a queue that is not paused. */
-        public QueueView(
-                String name,
-                String codec,
-                List<String> classes,
-                long size,
-                long capacity,
-                FullPolicy fullPolicy,
-                long offered,
-                long polled,
-                long waiters,
-                DeliverySettings settings,
-                DeliveryView deliveries,
-                double offeredPerSecond,
-                double takenPerSecond) {
-            this(
-                    name,
-                    codec,
-                    classes,
-                    size,
-                    capacity,
-                    fullPolicy,
-                    offered,
-                    polled,
-                    waiters,
-                    settings,
-                    deliveries,
-                    offeredPerSecond,
-                    takenPerSecond,
-                    false);
-        }
     }
 
     /**
@@ -580,13 +289,7 @@ public record NodeStatus(
             long published,
             double publishedPerSecond,
             List<String> fullSubscriptions,
-            long unrouted) {
-        /** Creates the view of a topic whose publications have all reached a subscription. */
-        public TopicView(
-                String name, String codec, long published, double publishedPerSecond, List<String> fullSubscriptions) {
-            this(name, codec, published, publishedPerSecond, fullSubscriptions, 0);
-        }
-    }
+            long unrouted) {}
 
     /**
      * A temporary queue, as applied on this node.
@@ -636,105 +339,9 @@ public record NodeStatus(
             long oldestDelivery,
             long deadDropped) {
 
-        /** Creates the statistics of a queue that has dropped no dead letters. */
-        public DeliveryView(
-                String deadLetters,
-                long inFlight,
-                long delayed,
-                long dead,
-                long acked,
-                long expired,
-                long dropped,
-                long redelivered,
-                long oldestMillis,
-                String oldestHolder,
-                long blocked,
-                @Nullable Blocker blocker,
-                @Nullable Blocker oldest,
-                long next,
-                long oldestDelivery) {
-            this(
-                    deadLetters,
-                    inFlight,
-                    delayed,
-                    dead,
-                    acked,
-                    expired,
-                    dropped,
-                    redelivered,
-                    oldestMillis,
-                    oldestHolder,
-                    blocked,
-                    blocker,
-                    oldest,
-                    next,
-                    oldestDelivery,
-                    0);
-        }
-
-        /** Creates statistics that do not follow the deliveries of single elements. */
-        public DeliveryView(
-                String deadLetters,
-                long inFlight,
-                long delayed,
-                long dead,
-                long acked,
-                long expired,
-                long dropped,
-                long redelivered,
-                long oldestMillis,
-                String oldestHolder,
-                long blocked,
-                @Nullable Blocker blocker,
-                @Nullable Blocker oldest) {
-            this(
-                    deadLetters,
-                    inFlight,
-                    delayed,
-                    dead,
-                    acked,
-                    expired,
-                    dropped,
-                    redelivered,
-                    oldestMillis,
-                    oldestHolder,
-                    blocked,
-                    blocker,
-                    oldest,
-                    -1,
-                    0);
-        }
-
-        /** Creates the statistics of a queue without blocked elements. */
-        public DeliveryView(
-                String deadLetters,
-                long inFlight,
-                long delayed,
-                long dead,
-                long acked,
-                long expired,
-                long dropped,
-                long redelivered,
-                long oldestMillis,
-                String oldestHolder) {
-            this(
-                    deadLetters,
-                    inFlight,
-                    delayed,
-                    dead,
-                    acked,
-                    expired,
-                    dropped,
-                    redelivered,
-                    oldestMillis,
-                    oldestHolder,
-                    0,
-                    null,
-                    null);
-        }
-
         /** The statistics of a queue without deliveries. */
-        public static final DeliveryView NONE = new DeliveryView("", 0, 0, 0, 0, 0, 0, 0, 0, "");
+        public static final DeliveryView NONE =
+                new DeliveryView("", 0, 0, 0, 0, 0, 0, 0, 0, "", 0, null, null, -1, 0, 0);
     }
 
     /**
@@ -771,19 +378,5 @@ public record NodeStatus(
             long bytes,
             long puts,
             long removes,
-            long memoryBytes) {
-        /** Creates a view that counts no overhead for the entries. */
-        public MapView(
-                String name,
-                String keyCodec,
-                List<String> keyClasses,
-                String valueCodec,
-                List<String> valueClasses,
-                long size,
-                long bytes,
-                long puts,
-                long removes) {
-            this(name, keyCodec, keyClasses, valueCodec, valueClasses, size, bytes, puts, removes, bytes);
-        }
-    }
+            long memoryBytes) {}
 }

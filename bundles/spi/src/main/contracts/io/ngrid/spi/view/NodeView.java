@@ -125,9 +125,7 @@ public interface NodeView {
      * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 8
      * @since 1.6
      */
-    default long beginInstallation(String version) {
-        throw new UnsupportedOperationException("beginInstallation");
-    }
+    long beginInstallation(String version);
 
     /**
      * Releases the lock of {@link #beginInstallation}, if this token holds it.
@@ -135,9 +133,7 @@ public interface NodeView {
      * @throws io.ngrid.api.NGridException if the cluster does not respond
      * @since 1.6
      */
-    default void endInstallation(long token) {
-        throw new UnsupportedOperationException("endInstallation");
-    }
+    void endInstallation(long token);
 
     /**
      * Files that the running node has refused to reload, such as an expired certificate. Does not block.
@@ -369,9 +365,7 @@ public interface NodeView {
      * @return the highest token so far, which is at least the floor
      * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 8
      */
-    default long raiseTokens(long floor) {
-        throw new UnsupportedOperationException("raiseTokens");
-    }
+    long raiseTokens(long floor);
 
     /**
      * Breaks a lock: the cluster refuses its renewals, so that it is free when its lease ends, or when its holder
@@ -383,9 +377,7 @@ public interface NodeView {
      * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 10
      * @since 1.5
      */
-    default Optional<BrokenLock> breakLock(String name, long token) {
-        throw new UnsupportedOperationException("breakLock");
-    }
+    Optional<BrokenLock> breakLock(String name, long token);
 
     /**
      * Asks a node which of its consumers hold some elements. Blocks for at most a second.
@@ -423,9 +415,7 @@ public interface NodeView {
      * @throws io.ngrid.api.NGridException if the cluster does not respond, or the queue does not exist
      * @since 1.5
      */
-    default ElementStore elements(String queue) {
-        throw new UnsupportedOperationException("elements");
-    }
+    ElementStore elements(String queue);
 
     /**
      * The keys in this node's replica of a map, once it has applied every acknowledged write. Reads no values.
@@ -435,9 +425,7 @@ public interface NodeView {
      * @throws io.ngrid.api.NGridException if the cluster does not respond, or the map does not exist
      * @since 1.5
      */
-    default Stream<byte[]> mapKeys(String map, byte[] from) {
-        throw new UnsupportedOperationException("mapKeys");
-    }
+    Stream<byte[]> mapKeys(String map, byte[] from);
 
     /**
      * Looks a key of {@link #mapKeys} up in this node's replica, without contacting the cluster.
@@ -447,9 +435,7 @@ public interface NodeView {
      * @return the encoded value and its version; the value is null if the entry no longer exists
      * @since 1.10
      */
-    default Versioned<byte[]> mapValue(String map, byte[] key) {
-        throw new UnsupportedOperationException("mapValue");
-    }
+    Versioned<byte[]> mapValue(String map, byte[] key);
 
     /**
      * Deletes files that this node has kept, for example from before a refill, although they may have the last copy of some data [D2]. Blocks until they are gone.
@@ -461,9 +447,7 @@ public interface NodeView {
      * @throws io.ngrid.spi.storage.StorageException if a file cannot be deleted
      * @since 1.10
      */
-    default String deleteKeptFiles(String directory) {
-        throw new UnsupportedOperationException("deleteKeptFiles");
-    }
+    String deleteKeptFiles(String directory);
 
     /**
      * The elements and dead letters of a queue that are set aside in this node's replica, because no intact copy was found. Does not wait

@@ -35,10 +35,5 @@ public record QueueResources(
      *     from 0.8 of the disk at the earliest
      * @param topic whether it is a topic, which uses memory for its deduplication keys
      */
-    public record Usage(String queue, Resource resource, long bytes, double ratio, boolean topic) {
-        /** Creates the usage of a queue. */
-        public Usage(String queue, Resource resource, long bytes, double ratio) {
-            this(queue, resource, bytes, ratio, false);
-        }
-    }
+    public record Usage(String queue, Resource resource, long bytes, double ratio, boolean topic) {}
 }

@@ -38,35 +38,4 @@ public record ScheduleView(
     public ScheduleView {
         dialect = Objects.requireNonNullElse(dialect, "unix");
     }
-
-    /** The constructor of release 1.9.0, for a Unix expression without dropped occurrences. */
-    public ScheduleView(
-            String name,
-            String cron,
-            String zone,
-            String target,
-            String missed,
-            boolean paused,
-            long lastDueMillis,
-            long lastRunMillis,
-            long nextMillis,
-            boolean overdue,
-            List<String> nodes) {
-        this(
-                name,
-                cron,
-                "unix",
-                zone,
-                target,
-                missed,
-                paused,
-                lastDueMillis,
-                lastRunMillis,
-                0,
-                nextMillis,
-                overdue,
-                false,
-                false,
-                nodes);
-    }
 }

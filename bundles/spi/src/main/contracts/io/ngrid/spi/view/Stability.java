@@ -14,15 +14,10 @@ import java.util.Objects;
 public record Stability(
         long unplannedElections, Map<String, Long> stalledMillis, boolean replaying, Impairments impairments) {
     /** No disruptions. */
-    public static final Stability UNDISTURBED = new Stability(0, Map.of(), false);
+    public static final Stability UNDISTURBED = new Stability(0, Map.of(), false, Impairments.NONE);
 
     /** Supplies the defaults of the components that the stored values of release 1.9.0 lack. */
     public Stability {
         impairments = Objects.requireNonNullElse(impairments, Impairments.NONE);
-    }
-
-    /** Creates a value without impairments. */
-    public Stability(long unplannedElections, Map<String, Long> stalledMillis, boolean replaying) {
-        this(unplannedElections, stalledMillis, replaying, Impairments.NONE);
     }
 }

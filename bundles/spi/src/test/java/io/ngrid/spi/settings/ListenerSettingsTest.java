@@ -26,7 +26,11 @@ class ListenerSettingsTest {
 
     @Test
     void acceptsStringsAndNumbers() {
-        ConsumerSettings expected = new ConsumerSettings(4, 10, Duration.ofMinutes(2), Duration.ofHours(3));
+        ConsumerSettings expected = ConsumerSettings.DEFAULT
+                .withConcurrency(4)
+                .withPrefetch(10)
+                .withLease(Duration.ofMinutes(2))
+                .withHandlingMax(Duration.ofHours(3));
         assertThat(read(Map.of(
                                 "ngrid.queue",
                                 "orders",

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.server.AmqpServers;
+import io.ngrid.api.Codecs;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.TextOperations;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.Connection;
@@ -19,7 +19,6 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -292,7 +291,7 @@ class FaithfulMoveIT {
                         QueueSettings.of(queue, "ngrid.amqp").withCapacity(1).withFullPolicy(FullPolicy.DROP_OLDEST));
         Samples.send(broker.factory(), queue, "text-empty", "text-empty");
 
-        assertThat(amqp(broker).run(1, queue, "--trust-targets")).contains("Set its full.policy to reject");
+        assertThat(amqp(broker).run(1, queue)).contains("Set its full.policy to reject");
         assertThat(broker.sizes().of(queue)).isEqualTo(2);
     }
 
@@ -313,33 +312,6 @@ class FaithfulMoveIT {
             own(broker).to(server.port()).run(0, queue);
         }
         assertThat(copies(queue)).hasSize(1);
-    }
-
-    @Test
-    void usesAServerThatCannotCheckTargetsOnlyOnRequest() throws Exception {
-        OldBroker broker = brokers.get(ACTIVEMQ);
-        Samples.send(broker.factory(), queue, "headers-unicode");
-        List<String> originals = Samples.describe(broker.factory(), queue);
-        List<Path> release =
-                new ArrayList<>(ClientLibrary.jarsIn("../processes/src/test/resources/level-11-5224576e/jars"));
-        release.addAll(ClientLibrary.testClassPath());
-        int[] ports = Ports.free(2);
-        List<String> command = Program.java(
-                release,
-                NodeProcess.class.getName(),
-                "node-1",
-                String.valueOf(ports[0]),
-                "127.0.0.1:" + ports[0],
-                directory.resolve("released").toString(),
-                String.valueOf(ports[1]));
-        try (Program node = new Program("node", command, Map.of())) {
-            node.awaitWhileRunning().until(() -> node.query("level").equals("11"));
-
-            assertThat(own(broker).to(ports[1]).run(1, queue)).contains("1.6.0 or older", "--trust-targets");
-            assertThat(broker.sizes().of(queue)).isOne();
-            own(broker).to(ports[1]).run(0, queue, "--trust-targets");
-            assertThat(Samples.describe(ngrid(ports[1]), queue)).isEqualTo(originals);
-        }
     }
 
     @Test
@@ -470,7 +442,9 @@ class FaithfulMoveIT {
     }
 
     private static void purge(String queue) {
-        new TextOperations(cluster.node()).purge(queue);
+        cluster.node()
+                .queue(QueueSettings.of(queue, "ngrid.amqp"), Codecs.bytes())
+                .clear();
     }
 
     private static Mover own(OldBroker broker) {

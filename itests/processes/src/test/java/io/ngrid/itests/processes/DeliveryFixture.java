@@ -100,7 +100,11 @@ final class DeliveryFixture {
                         List.of(),
                         10,
                         FullPolicy.REJECT,
-                        new DeliverySettings(0, null, 1_000L, true, prefix + "-failed")),
+                        DeliverySettings.UNSET
+                                .withMaxDeliveries(0)
+                                .withCapacityBytes(1_000L)
+                                .withStrict(true)
+                                .withDeadLetters(prefix + "-failed")),
                 Codecs.string());
         deliver(strict, "rejected").reject("for the named dead-letter queue");
         deliver(strict, "waiting for a retry").nack(RETRY_WAIT);

@@ -2,14 +2,17 @@ package io.ngrid.itests.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.testkit.RemovedMembers;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
-import japicmp.config.Options;
 import japicmp.filter.ClassFilter;
 import japicmp.filter.JavadocLikeBehaviorFilter;
+import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
-import japicmp.output.stdout.StdoutOutputGenerator;
+import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiConstructor;
+import japicmp.model.JApiField;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,33 +23,21 @@ import java.util.stream.Stream;
 import javassist.CtClass;
 import javassist.Modifier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Programs that were compiled against an earlier release link with this one. Compares the jars with japicmp. */
+/** Programs that were compiled against the last release link with this one, unless they use a {@linkplain RemovedMembers removed member}. Compares the jars with japicmp. */
 class PromisedApiIT {
     private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
             + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+|jmx\\.[^.]+|jms\\.client\\.[^.]+"
             + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|SalvageReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
 
-    @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"CURRENT", "FORMAT_1"})
-    void thisBuildIsBinaryCompatibleWith(Release release) throws IOException {
-        assertThat(breaks(jars(release), current(), PROMISED)).isEmpty();
-    }
-
-    /** In d84c0a2, NodeStatus served only NGrid's own bundles. Its components were regrouped before NodeView was documented. */
     @Test
-    void thisBuildIsBinaryCompatibleWithD84c0a2() throws IOException {
-        assertThat(breaks(jars(Release.FORMAT_1), current(), "(?!.*\\.NodeStatus\\b)" + PROMISED))
-                .isEmpty();
+    void thisBuildLacksOnlyTheListedMembersOfTheLastRelease() throws IOException {
+        assertThat(breaks(lastRelease(), current())).containsExactlyInAnyOrderElementsOf(RemovedMembers.all());
     }
 
     @Test
-    void theComparisonFindsRemovedTypesAndMethods() throws IOException {
-        assertThat(breaks(jars(Release.LAST), jars(Release.FORMAT_1), PROMISED))
+    void theComparisonCoversEachPromisedLibrary() throws IOException {
+        assertThat(breaks(lastRelease(), List.of(RepositoryIT.jar("ngrid-election"))))
                 .contains(
                         "io.ngrid.amqp.AmqpConfig$Builder",
                         "io.ngrid.amqp.server.AmqpServers",
@@ -58,10 +49,10 @@ class PromisedApiIT {
                         "io.ngrid.api.DistributedQueue");
     }
 
-    private static String breaks(List<Path> older, List<Path> newer, String typePattern) {
+    private static List<String> breaks(List<Path> older, List<Path> newer) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-        Pattern types = Pattern.compile(typePattern);
+        Pattern types = Pattern.compile(PROMISED);
         ClassFilter relevant = type -> types.matcher(type.getName()).matches() || mayBeASupertype(type);
         options.getFilters().getIncludes().add(relevant);
         // This method is public only for the Spring Boot starter.
@@ -70,17 +61,34 @@ class PromisedApiIT {
                 .add(new JavadocLikeBehaviorFilter("io.ngrid.jmx.NGridManagement#monitoring()"));
         List<JApiClass> promised = new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
-                        .filter(type -> type.getFullyQualifiedName().matches(typePattern))
+                        .filter(type -> type.getFullyQualifiedName().matches(PROMISED))
                         .toList();
         assertThat(promised).hasSizeGreaterThan(30);
-        List<JApiClass> broken = new ArrayList<>(promised);
-        broken.removeIf(JApiClass::isBinaryCompatible);
-        if (broken.isEmpty()) {
-            return "";
-        }
-        Options report = Options.newDefault();
-        report.setOutputOnlyBinaryIncompatibleModifications(true);
-        return new StdoutOutputGenerator(report, broken).generate();
+        return promised.stream()
+                .filter(type -> !type.isBinaryCompatible())
+                .flatMap(PromisedApiIT::breaks)
+                .distinct()
+                .toList();
+    }
+
+    /** Names the incompatible members of a type, or the type itself if the incompatibility is not confined to its methods and constructors. */
+    private static Stream<String> breaks(JApiClass type) {
+        String name = type.getFullyQualifiedName();
+        List<String> members = Stream.<JApiBehavior>concat(type.getConstructors().stream(), type.getMethods().stream())
+                .filter(member -> !member.isBinaryCompatible())
+                .map(member -> RemovedMembers.name(
+                        name,
+                        member instanceof JApiConstructor ? "<init>" : member.getName(),
+                        member.getParameters().size()))
+                .toList();
+        boolean onlyMembers =
+                type.getCompatibilityChanges().stream().allMatch(JApiCompatibilityChange::isBinaryCompatible)
+                        && type.getSuperclass().isBinaryCompatible()
+                        && type.getFields().stream().allMatch(JApiField::isBinaryCompatible)
+                        && type.getInterfaces().stream()
+                                .flatMap(each -> each.getCompatibilityChanges().stream())
+                                .allMatch(JApiCompatibilityChange::isBinaryCompatible);
+        return onlyMembers ? members.stream() : Stream.of(name);
     }
 
     /** A promised type can inherit members from an internal one. Comparing all other classes would take most of the time. */
@@ -94,8 +102,8 @@ class PromisedApiIT {
         return jars.stream().map(jar -> new JApiCmpArchive(jar.toFile(), "")).toList();
     }
 
-    private static List<Path> jars(Release release) throws IOException {
-        try (Stream<Path> jars = Files.walk(release.sources())) {
+    private static List<Path> lastRelease() throws IOException {
+        try (Stream<Path> jars = Files.walk(Release.LAST.sources())) {
             return jars.filter(jar -> jar.toString().endsWith(".jar")).toList();
         }
     }

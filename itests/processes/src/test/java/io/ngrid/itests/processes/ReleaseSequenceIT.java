@@ -88,7 +88,7 @@ class ReleaseSequenceIT {
         assertThat(node.bundles().keySet())
                 .filteredOn(url -> url.startsWith("mvn:io.ngrid/") && !ShopCluster.isJmsApiLink(url))
                 .isSubsetOf(Kar.urls(built.features()));
-        node.run("ngrid:upgrade");
+        node.run("ngrid:level-raise");
         eventually().until(() -> node.status("Level"), ("" + Release.CURRENT.level())::equals);
         assertThat(node.run("ngrid:queue-browse kept")).contains("earlier");
     }

@@ -112,7 +112,7 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     }
 
     void raiseFeatureLevel(Release release) {
-        leader().run("ngrid:upgrade");
+        leader().run("ngrid:level-raise");
         assertLevel(release);
     }
 

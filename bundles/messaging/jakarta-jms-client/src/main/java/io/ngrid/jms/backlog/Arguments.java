@@ -9,18 +9,14 @@ import org.jspecify.annotations.Nullable;
  * The command line.
  *
  * @param client the directory with the broker's own client, or null for AMQP
- * @param trustTargets whether to use a server that cannot guarantee that its queues keep every message
  * @param resume whether to delete the messages that the ledger lists as copied
  */
-record Arguments(
-        @Nullable Path client, boolean trustTargets, boolean resume, String broker, String nodes, List<String> queues) {
-    static final String TRUST_TARGETS = "--trust-targets";
+record Arguments(@Nullable Path client, boolean resume, String broker, String nodes, List<String> queues) {
     static final String RESUME = "--resume";
 
     /** @throws IllegalArgumentException with an explanation for the user */
     static Arguments parse(List<String> words) {
         List<String> rest = new ArrayList<>(words);
-        boolean trustTargets = rest.remove(TRUST_TARGETS);
         boolean resume = rest.remove(RESUME);
         Path client = null;
         int option = rest.indexOf("--client");
@@ -48,6 +44,6 @@ record Arguments(
                 throw new IllegalArgumentException("'" + queue + "' is neither QUEUE nor QUEUE=NEW_NAME.");
             }
         }
-        return new Arguments(client, trustTargets, resume, broker, rest.get(1), queues);
+        return new Arguments(client, resume, broker, rest.get(1), queues);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the arguments, connects to both systems, and moves one queue after another. */
 public final class MoveBacklog {
     private static final String USAGE =
-            "usage: ngrid-move-backlog [--client DIRECTORY] [--resume] [--trust-targets] BROKER NODES QUEUE[=NEW_NAME]...";
+            "usage: ngrid-move-backlog [--client DIRECTORY] [--resume] BROKER NODES QUEUE[=NEW_NAME]...";
     private static final String HELP = USAGE + """
 
 
@@ -23,7 +23,6 @@ public final class MoveBacklog {
                                   Without it, the command uses AMQP, which is safe only for the messages of AMQP clients.
                                   The broker converts all others, and the command stops where that could lose one.
               --resume            deletes the originals of the messages that an interrupted run has copied
-              --trust-targets     allows NGrid 1.6.0 and older, which cannot refuse a target that discards messages
               BROKER              tcp://old-broker:61616 with --client, or else amqp://old-broker:5672
               NODES               NGrid's AMQP servers, such as amqp://node-1:5672,amqp://node-2:5672
 

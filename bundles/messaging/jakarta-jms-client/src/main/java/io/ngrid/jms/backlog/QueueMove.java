@@ -2,7 +2,6 @@ package io.ngrid.jms.backlog;
 
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
-import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.util.OptionalLong;
@@ -18,7 +17,7 @@ final class QueueMove {
     /** Well below NGrid's limit for a transaction. A larger message has a transaction to itself. */
     private static final int BATCH_BYTES = 1 << 20;
 
-    /** With this prefix, a server refuses a target that could discard messages. Servers up to 1.6.0 refuse the prefix itself. */
+    /** With this prefix, a server refuses a target that could discard messages. */
     private static final String LOSSLESS = "ngrid.amqp.lossless.";
 
     private final Broker broker;
@@ -105,22 +104,8 @@ final class QueueMove {
     }
 
     private MessageProducer openTarget(Session to) throws JMSException {
-        String address = LOSSLESS + target;
-        try {
-            // The user may send to that queue, so a refusal is due to the prefix.
-            to.createProducer(to.createQueue(LOSSLESS + Ledger.QUEUE)).close();
-        } catch (JMSSecurityException e) {
-            if (!arguments.trustTargets()) {
-                step(
-                        "NGrid cannot guarantee that " + target + " keeps every message",
-                        "Upgrade it, or add " + Arguments.TRUST_TARGETS
-                                + " if the target has full.policy = reject and deduplicate.by.message.id is off");
-                throw new JMSException("its release is 1.6.0 or older");
-            }
-            address = target;
-        }
         step("NGrid refuses the queue " + target, "Check its name, its settings and the permissions of NGRID_USER");
-        return to.createProducer(to.createQueue(address));
+        return to.createProducer(to.createQueue(LOSSLESS + target));
     }
 
     private OptionalLong count(Source queue) throws JMSException {

@@ -3,7 +3,6 @@ package io.ngrid.jms.provider;
 import jakarta.jms.JMSException;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageConsumer;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsObjectMessage;
@@ -153,15 +152,7 @@ final class Prefetched extends JmsInboundMessageDispatch {
     private boolean canBecomeDeadLetter() {
         Map<Symbol, Object> link =
                 ((Delivery) original.getProviderHint()).getLink().getRemoteProperties();
-        if (link != null && link.containsKey(NO_DEAD_LETTERS)) {
-            return false;
-        }
-        // Servers up to 1.6.0 do not send that property.
-        JmsDestination source = getConsumerInfo().getDestination();
-        return source.isTopic()
-                ? getConsumerInfo().isDurable()
-                : !source.getAddress().startsWith("temporary:")
-                        && !source.getAddress().endsWith(".dlq");
+        return link == null || !link.containsKey(NO_DEAD_LETTERS);
     }
 
     // The superclass compares sequence numbers, which start again after a failover.

@@ -84,12 +84,11 @@ public final class SettingsCodec {
         Long ttl = optional(in);
         Long bytes = optional(in);
         Long strict = optional(in);
-        QueueSettings fixed = validated(() -> settings.with(new DeliverySettings(
-                maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries),
-                ttl == null ? null : Duration.ofNanos(ttl),
-                bytes,
-                strict == null ? null : (Boolean) (strict != 0),
-                null)));
+        QueueSettings fixed = validated(() -> settings.with(DeliverySettings.UNSET
+                .withMaxDeliveries(maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries))
+                .withElementTtl(ttl == null ? null : Duration.ofNanos(ttl))
+                .withCapacityBytes(bytes)
+                .withStrict(strict == null ? null : (Boolean) (strict != 0))));
         return validated(() -> readFlagged(in, QUEUE_FLAGS, fixed, "queue"));
     }
 

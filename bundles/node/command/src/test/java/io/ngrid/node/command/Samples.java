@@ -318,13 +318,13 @@ public final class Samples {
     }
 
     private DeliverySettings deliverySettings() {
-        return new DeliverySettings(
-                random.nextBoolean() ? null : random.nextInt(5),
-                random.nextBoolean() ? null : Duration.ofSeconds(1 + random.nextInt(9)),
-                random.nextBoolean() ? null : 1 + number() >>> 1 | 1,
-                random.nextBoolean() ? null : random.nextBoolean(),
-                random.nextBoolean() ? null : name(),
-                random.nextBoolean() ? null : Duration.ofSeconds(1 + random.nextInt(9)));
+        return DeliverySettings.UNSET
+                .withMaxDeliveries(random.nextBoolean() ? null : random.nextInt(5))
+                .withElementTtl(random.nextBoolean() ? null : Duration.ofSeconds(1 + random.nextInt(9)))
+                .withCapacityBytes(random.nextBoolean() ? null : 1 + number() >>> 1 | 1)
+                .withStrict(random.nextBoolean() ? null : random.nextBoolean())
+                .withDeadLetters(random.nextBoolean() ? null : name())
+                .withDedupWindow(random.nextBoolean() ? null : Duration.ofSeconds(1 + random.nextInt(9)));
     }
 
     public MapSettings mapSettings() {

@@ -292,7 +292,8 @@ final class NoticeCodec {
         long expiryMillis = in.varint();
         List<ConsumerReport> consumers = in.list(
                 in.varint(),
-                each -> new ConsumerReport(each.string(), node, each.string(), each.varint(), latency(each)));
+                each -> new ConsumerReport(
+                        each.string(), node, each.string(), each.varint(), latency(each), 0, 0, -1, 0));
         List<OverdueSingleton> overdue = in.list(
                 in.remaining() == 0 ? 0 : in.varint(), each -> new OverdueSingleton(each.string(), each.varint()));
         List<ConsumerReport> counted = in.remaining() == 0 ? consumers : withRemoteCounts(consumers, in);
@@ -328,7 +329,15 @@ final class NoticeCodec {
         List<ConsumerReport> counted = new ArrayList<>();
         for (ConsumerReport each : consumers) {
             counted.add(new ConsumerReport(
-                    each.queue(), each.node(), each.bundle(), each.idleMillis(), each.handling(), (int) in.varint()));
+                    each.queue(),
+                    each.node(),
+                    each.bundle(),
+                    each.idleMillis(),
+                    each.handling(),
+                    (int) in.varint(),
+                    0,
+                    -1,
+                    0));
         }
         return List.copyOf(counted);
     }

@@ -18,6 +18,7 @@ import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
 import io.ngrid.spi.view.SetupProblem;
+import io.ngrid.testkit.Views;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,20 +52,16 @@ class EventLogTest {
     @Test
     void noticesRoundTripAndRejectTruncation() {
         Latency latency = new Latency(1, 2, 3, 4, 5);
-        NodeReport report = new NodeReport(
-                "n",
-                0,
-                NodeState.LEADER,
-                "r",
-                latency,
-                Latency.NONE,
-                latency,
-                Map.of("m", latency),
-                6,
-                -1,
-                8,
-                9,
-                List.of(new ConsumerReport("q", "n", "b", 10, latency)));
+        NodeReport report = Views.report("n", NodeState.LEADER)
+                .with("reason", "r")
+                .with("writes", latency)
+                .with("fsyncs", latency)
+                .with("acks", Map.of("m", latency))
+                .with("lagEntries", 6)
+                .with("diskTotalBytes", 8)
+                .with("certificateExpiryMillis", 9)
+                .with("consumers", List.of(Views.consumer("q", "n", "b", 10, latency)))
+                .build();
         for (Notice notice : List.of(
                 new Notice.Report(report, -1),
                 new Notice.Events(List.of(entry(1, 2, Actor.Channel.HTTP))),
@@ -90,9 +87,9 @@ class EventLogTest {
 
     @Test
     void countsOfRemoteConsumersAreAppendedToAReport() {
-        ConsumerReport local = new ConsumerReport("q", "n", "shop [7]", 1, Latency.NONE);
-        ConsumerReport uncounted = new ConsumerReport("q", "n", "clients", -1, Latency.NONE);
-        ConsumerReport counted = new ConsumerReport("q", "n", "clients", -1, Latency.NONE, 300);
+        ConsumerReport local = Views.consumer("q", "n", "shop [7]", 1, Latency.NONE);
+        ConsumerReport uncounted = Views.consumer("q", "n", "clients", -1, Latency.NONE);
+        ConsumerReport counted = Views.remoteConsumers("q", "n", "clients", -1, Latency.NONE, 300);
         for (List<OverdueSingleton> overdue :
                 List.of(List.<OverdueSingleton>of(), List.of(new OverdueSingleton("job", 1)))) {
             Notice with = report(List.of(local, counted), overdue);
@@ -142,25 +139,11 @@ class EventLogTest {
         Latency none = Latency.NONE;
         Impairments impairments = new Impairments(List.of("a", "b"), List.of("c"), List.of("d"), 5_000);
         Notice with = new Notice.Report(
-                new NodeReport(
-                        "n",
-                        0,
-                        NodeState.LEADER,
-                        "",
-                        none,
-                        none,
-                        none,
-                        Map.of(),
-                        0,
-                        0,
-                        0,
-                        0,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "",
-                        NodeReport.NO_UPGRADE,
-                        impairments),
+                Views.report("n", NodeState.LEADER)
+                        .with("diskFreeBytes", 0)
+                        .with("diskTotalBytes", 0)
+                        .with("impairments", impairments)
+                        .build(),
                 1);
 
         assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
@@ -199,8 +182,12 @@ class EventLogTest {
     private static Notice report(List<ConsumerReport> consumers, List<OverdueSingleton> overdue) {
         Latency none = Latency.NONE;
         return new Notice.Report(
-                new NodeReport(
-                        "n", 0, NodeState.LEADER, "", none, none, none, Map.of(), 0, 0, 0, 0, consumers, overdue),
+                Views.report("n", NodeState.LEADER)
+                        .with("diskFreeBytes", 0)
+                        .with("diskTotalBytes", 0)
+                        .with("consumers", consumers)
+                        .with("overdueSingletons", overdue)
+                        .build(),
                 1);
     }
 

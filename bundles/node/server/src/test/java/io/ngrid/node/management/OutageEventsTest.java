@@ -8,6 +8,10 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.view.QueueResources;
+import io.ngrid.spi.view.Stability;
+import io.ngrid.testkit.Views;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -131,23 +135,43 @@ class OutageEventsTest {
                 1,
                 ALL.stream().map(OutageEventsTest::id).toList(),
                 MemberRole.VOTER,
-                new NodeStatus.QuorumView(3, 3, 3, up.size(), quorum),
+                Views.quorums(3, 3, 3, up.size(), quorum),
                 new NodeStatus.LogView(0, 0, 0, 0, 0, 0),
-                new NodeStatus.AppliedView(0, 0, 0, "", 0, 0),
-                new NodeStatus.DiskView(0, DiskHealth.FINE, "", 0, 0, 0),
-                new NodeStatus.ActivityView(0, 0, 0, 0, now, 0),
+                new NodeStatus.AppliedView(0, 0, 0, "", 0, 0, QueueResources.NONE),
+                new NodeStatus.DiskView(0, DiskHealth.FINE, "", 0, 0, 0, 0),
+                new NodeStatus.ActivityView(0, 0, 0, 0, now, 0, Stability.UNDISTURBED),
                 10,
                 IntStream.rangeClosed(1, 5)
                         .filter(peer -> peer != node)
                         .mapToObj(peer -> peer(peer, up.contains(peer)))
                         .toList(),
                 List.of(),
+                List.of(),
+                Duration.ZERO,
+                "",
+                List.of(),
                 List.of());
     }
 
     private static NodeStatus.PeerView peer(int node, boolean connected) {
         return new NodeStatus.PeerView(
-                id(node), "", connected, true, MemberRole.VOTER, "s", DiskHealth.FINE, 0, 0, 0, 0, 0, 0, 0, 0, false);
+                id(node),
+                "",
+                connected,
+                true,
+                MemberRole.VOTER,
+                "s",
+                DiskHealth.FINE,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                false,
+                "");
     }
 
     private static NodeId id(int node) {

@@ -49,7 +49,7 @@ class DeliveryModelTest {
                 : random.nextBoolean() ? FeatureLevel.ELEMENTS : FeatureLevel.LATEST;
         grid.upgradeTo(level);
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
-                .with(new DeliverySettings(maxDeliveries, null, null, strict, null))));
+                .with(DeliverySettings.UNSET.withMaxDeliveries(maxDeliveries).withStrict(strict))));
         DeliveryModel model = new DeliveryModel(maxDeliveries, strict, capacity);
         List<Held> held = new ArrayList<>();
         for (int i = 0; i < ENTRIES; i++) {

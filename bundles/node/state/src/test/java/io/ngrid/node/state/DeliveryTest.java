@@ -47,7 +47,10 @@ class DeliveryTest {
 
     private void create(@Nullable Duration ttl, @Nullable Long bytes, FullPolicy policy) {
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), Long.MAX_VALUE, policy)
-                .with(new DeliverySettings(2, ttl, bytes, null, null))));
+                .with(DeliverySettings.UNSET
+                        .withMaxDeliveries(2)
+                        .withElementTtl(ttl)
+                        .withCapacityBytes(bytes))));
     }
 
     private Result.Received receive(int max) {
@@ -237,7 +240,7 @@ class DeliveryTest {
         create(null, null, FullPolicy.REJECT);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
         assertThat(grid.state.queues().get("q").get().maxDeliveries()).isEqualTo(2);
-        DeliverySettings other = new DeliverySettings(3, null, null, null, null);
+        DeliverySettings other = DeliverySettings.UNSET.withMaxDeliveries(3);
         assertThat(reason(new CatalogAction.CreateQueue(
                         QueueSettings.of("q", "bytes").with(other))))
                 .isEqualTo(Reason.OTHER_SETTINGS);

@@ -159,7 +159,12 @@ final class PreservedState {
             List.of("com.acme.Order"),
             50,
             FullPolicy.DROP_OLDEST,
-            new DeliverySettings(7, Duration.ofHours(100), 5_000L, true, "failed"));
+            DeliverySettings.UNSET
+                    .withMaxDeliveries(7)
+                    .withElementTtl(Duration.ofHours(100))
+                    .withCapacityBytes(5_000L)
+                    .withStrict(true)
+                    .withDeadLetters("failed"));
     private static final MapSettings MAP = new MapSettings(
             "m", "kryo", List.of("com.acme.Key"), "own", List.of("com.acme.Value"), Duration.ofHours(50));
 

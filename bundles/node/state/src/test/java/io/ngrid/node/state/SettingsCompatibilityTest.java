@@ -15,16 +15,15 @@ class SettingsCompatibilityTest {
     void reportsTheFirstDifferenceAsEarlierReleasesDo() {
         Duration hour = Duration.ofHours(1);
         Duration day = Duration.ofDays(1);
-        QueueSettings existing =
-                QueueSettings.of("q", "string").with(new DeliverySettings(1, hour, 1L, true, "a", hour));
+        QueueSettings existing = QueueSettings.of("q", "string").with(deliveries(1, hour, 1L, true, "a", hour));
 
         assertThat(Stream.of(
-                                new DeliverySettings(2, day, 2L, false, "b", day),
-                                new DeliverySettings(1, day, 2L, false, "b", day),
-                                new DeliverySettings(1, hour, 2L, false, "b", day),
-                                new DeliverySettings(1, hour, 1L, false, "b", day),
-                                new DeliverySettings(1, hour, 1L, false, "b", hour),
-                                new DeliverySettings(1, hour, 1L, true, "b", hour))
+                                deliveries(2, day, 2L, false, "b", day),
+                                deliveries(1, day, 2L, false, "b", day),
+                                deliveries(1, hour, 2L, false, "b", day),
+                                deliveries(1, hour, 1L, false, "b", day),
+                                deliveries(1, hour, 1L, false, "b", hour),
+                                deliveries(1, hour, 1L, true, "b", hour))
                         .map(requested -> SettingsCompatibility.difference(
                                 existing, existing.with(requested), FeatureLevel.DIAGNOSIS - 1)))
                 .containsExactly(
@@ -35,9 +34,18 @@ class SettingsCompatibilityTest {
                         "queue q exists with strict order = true, but the request has false",
                         null);
         assertThat(SettingsCompatibility.difference(
-                        existing,
-                        existing.with(new DeliverySettings(1, day, 2L, false, "b", day)),
-                        FeatureLevel.LATEST))
+                        existing, existing.with(deliveries(1, day, 2L, false, "b", day)), FeatureLevel.LATEST))
                 .isEqualTo("queue q exists with element.ttl = 1h, but the request has 1d");
+    }
+
+    private static DeliverySettings deliveries(
+            int max, Duration ttl, long bytes, boolean strict, String deadLetters, Duration dedupWindow) {
+        return DeliverySettings.UNSET
+                .withMaxDeliveries(max)
+                .withElementTtl(ttl)
+                .withCapacityBytes(bytes)
+                .withStrict(strict)
+                .withDeadLetters(deadLetters)
+                .withDedupWindow(dedupWindow);
     }
 }

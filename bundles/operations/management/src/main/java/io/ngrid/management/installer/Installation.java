@@ -330,7 +330,7 @@ final class Installation implements Runnable {
         progress.finish(Boolean.parseBoolean(plan.get(Plan.SUCCEEDED)), plan.get(Plan.RESULT));
     }
 
-    /** The node releases the lock, and audits the result. Release 1.5.0 has no receiver; the next installation ignores its lock. */
+    /** The node releases the lock, and audits the result. */
     @SuppressWarnings("unchecked")
     private void report() throws InvalidSyntaxException {
         for (ServiceReference<?> receiver : context.getServiceReferences(Consumer.class, "(" + Plan.RECEIVER + "=*)")) {

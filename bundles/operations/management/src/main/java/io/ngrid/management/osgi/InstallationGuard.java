@@ -9,9 +9,6 @@ import java.util.function.Consumer;
 
 /** Decides whether the cluster allows this node to install a release now, and takes the lock that keeps it so. */
 record InstallationGuard(NodeView view) {
-    /** That of release 1.5.0. Older ones lack MBean attributes that the installer reads. */
-    private static final int OLDEST_LEVEL = 10;
-
     /**
      * Takes the lock, and checks the cluster under it.
      *
@@ -56,9 +53,6 @@ record InstallationGuard(NodeView view) {
         if (version.equals(view.status().version())) {
             throw refused("this node already runs " + version);
         }
-        if (release.level() < OLDEST_LEVEL) {
-            throw refused("this command installs 1.5.0 and later; install " + version + " with feature:install -u");
-        }
     }
 
     private void checkLevel(ReleaseArchive release, NodeStatus status) {
@@ -102,14 +96,9 @@ record InstallationGuard(NodeView view) {
                 .findAny();
     }
 
-    /** No installer runs on this node, as the caller has checked. A node that has been downgraded to 1.5 cannot release its lock. */
+    /** No installer runs on this node, as the caller has checked. */
     private boolean isAbandoned(LockView lock) {
-        NodeStatus status = view.status();
-        return lock.broken()
-                || lock.node().equals(status.node().value())
-                || status.peers().stream()
-                        .anyMatch(peer -> peer.node().value().equals(lock.node())
-                                && peer.version().startsWith("1.5."));
+        return lock.broken() || lock.node().equals(view.status().node().value());
     }
 
     private static void override(String obstacle, boolean force, Consumer<String> warnings) {

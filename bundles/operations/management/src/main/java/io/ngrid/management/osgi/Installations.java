@@ -303,7 +303,7 @@ final class Installations {
         }
     }
 
-    /** Releases this node's lock if it has no installer, as after bin/karaf clean, or a downgrade to 1.5.0 and a manual upgrade. */
+    /** Releases this node's lock if it has no installer, as after bin/karaf clean. */
     void releaseAbandonedLock() {
         lock.lock();
         try {

@@ -110,9 +110,17 @@ public final class RemoteConsumers {
                     + String.join(", ", names.stream().map(Clients::shortened).toList())
                     + (moreNames ? " and others" : "");
             return measured == null
-                    ? new ConsumerReport(queue, node, description, -1, Latency.NONE, count)
-                    : new ConsumerReport(queue, node, description, measured.idleMillis(), measured.handling(), count)
-                            .withHeld(measured.held(), measured.longestSequence(), measured.longestMillis());
+                    ? new ConsumerReport(queue, node, description, -1, Latency.NONE, count, 0, -1, 0)
+                    : new ConsumerReport(
+                            queue,
+                            node,
+                            description,
+                            measured.idleMillis(),
+                            measured.handling(),
+                            count,
+                            measured.held(),
+                            measured.longestSequence(),
+                            measured.longestMillis());
         }
 
         private static String shortened(String name) {

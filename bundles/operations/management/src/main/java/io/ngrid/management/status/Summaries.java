@@ -8,8 +8,11 @@ import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.TopicSummary;
+import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.Impairments;
+import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
@@ -164,7 +167,15 @@ public final class Summaries {
                         -1,
                         -1,
                         0,
-                        List.of());
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        "",
+                        NodeReport.NO_UPGRADE,
+                        Impairments.NONE,
+                        Integrity.NONE,
+                        List.of(),
+                        BackupStatus.OFF);
         return new NodeSummary(
                 id,
                 node.id().equals(status.node()),

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.admin.Json;
 import io.ngrid.spi.view.MemberRole;
-import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.Transferred;
+import io.ngrid.testkit.Views;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +22,7 @@ class JacksonJsonTest {
         assertThat(json.write(Map.of(
                         "a", List.of(new Transferred(new NodeId("n"), 2), Duration.ofSeconds(1), MemberRole.VOTER))))
                 .isEqualTo("{\"a\":[{\"leader\":\"n\",\"millis\":2},1000,\"VOTER\"]}");
-        assertThat(json.write(new NodeStatus.QuorumView(2, 2, 2, 3, true)))
+        assertThat(json.write(Views.quorums(2, 2, 2, 3, true)))
                 .contains("\"isEnough\":true")
                 .doesNotContain("\"enough\"");
     }

@@ -27,6 +27,7 @@ import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.QueueResources.Resource;
 import io.ngrid.spi.view.QueueResources.Usage;
 import io.ngrid.spi.view.Stability;
+import io.ngrid.testkit.Views;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +134,9 @@ class FindingsTest {
                 1 << 20,
                 "node-2",
                 "",
-                List.of(new Usage("a", Resource.MEMORY, 600 << 10, ratio), new Usage("b", Resource.DISK, GIB, ratio)));
+                List.of(
+                        new Usage("a", Resource.MEMORY, 600 << 10, ratio, false),
+                        new Usage("b", Resource.DISK, GIB, ratio, false)));
     }
 
     @Test
@@ -148,7 +151,7 @@ class FindingsTest {
     void consumerOnAnyConnectedNodeCounts() {
         queue("orders", 5, 0, 30_000, false);
         assertThat(codes()).containsExactly("no-consumer");
-        report("node-2", 1, 100 * GIB, 0, List.of(new ConsumerReport("orders", "node-2", "shop", 0, Latency.NONE)));
+        report("node-2", 1, 100 * GIB, 0, List.of(Views.consumer("orders", "node-2", "shop", 0, Latency.NONE)));
         assertThat(codes()).isEmpty();
         disconnected.add("node-2");
         assertThat(codes()).containsExactly("node-unreachable", "no-consumer");
@@ -164,7 +167,7 @@ class FindingsTest {
     @Test
     void nodeWhoseReportIsFullMayHaveFurtherConsumers() {
         queue("orders", 5, 0, 600_000, false);
-        ConsumerReport other = new ConsumerReport("other", "node-2", "shop", 0, Latency.NONE);
+        ConsumerReport other = Views.consumer("other", "node-2", "shop", 0, Latency.NONE);
         report("node-2", 1, 100 * GIB, 0, Collections.nCopies(NodeReport.MAX_CONSUMERS - 1, other));
         assertThat(codes()).containsExactly("no-consumer");
         report("node-2", 1, 100 * GIB, 0, Collections.nCopies(NodeReport.MAX_CONSUMERS, other));
@@ -177,7 +180,7 @@ class FindingsTest {
     void distinguishesStalledFromPausedQueues() {
         queue("a", 5, 0, 300_000, false);
         queue("b", 5, 2, 300_000, true);
-        report("node-2", 1, 100 * GIB, 0, List.of(new ConsumerReport("a", "node-2", "shop", 0, Latency.NONE)));
+        report("node-2", 1, 100 * GIB, 0, List.of(Views.consumer("a", "node-2", "shop", 0, Latency.NONE)));
         assertThat(codes()).doesNotContain("stalled");
         uptimeMillis += 300_000;
         assertThat(findings())
@@ -232,8 +235,14 @@ class FindingsTest {
             queue(
                     "orders",
                     5,
-                    new NodeStatus.DeliveryView(
-                            "orders.dlq", inFlight, 0, 0, step, step, 0, 0, 60_000, "", 0, null, oldest, step, 0),
+                    Views.deliveries("orders.dlq")
+                            .with("inFlight", inFlight)
+                            .with("acked", step)
+                            .with("expired", step)
+                            .with("oldestMillis", 60_000)
+                            .with("oldest", oldest)
+                            .with("next", step)
+                            .build(),
                     false);
             assertThat(codesAfter(10_000)).isEqualTo(step < 70 ? List.of() : List.of("not-selected"));
         }
@@ -280,7 +289,7 @@ class FindingsTest {
                 1,
                 100 * GIB,
                 0,
-                List.of(new ConsumerReport("orders", "node-2", description, 0, Latency.NONE, 1)));
+                List.of(Views.remoteConsumers("orders", "node-2", description, 0, Latency.NONE, 1)));
     }
 
     private void following(long acked, Blocker oldest, long next, long delivery) {
@@ -288,8 +297,13 @@ class FindingsTest {
         queue(
                 "orders",
                 5,
-                new NodeStatus.DeliveryView(
-                        "orders.dlq", 0, 0, 0, acked, 0, 0, 0, oldest.ageMillis(), "", 0, null, oldest, next, delivery),
+                Views.deliveries("orders.dlq")
+                        .with("acked", acked)
+                        .with("oldestMillis", oldest.ageMillis())
+                        .with("oldest", oldest)
+                        .with("next", next)
+                        .with("oldestDelivery", delivery)
+                        .build(),
                 false);
     }
 
@@ -440,19 +454,20 @@ class FindingsTest {
     void pausesThatLengthenFsyncsAreNotBlamedOnTheDisk() {
         report("node-2", 900, 100 * GIB, 0, List.of());
         assertThat(codesAfter(0)).containsExactly("disk-slow");
-        stability = new Stability(0, Map.of("node-2", 28_000L), false);
+        stability = new Stability(0, Map.of("node-2", 28_000L), false, Impairments.NONE);
         assertThat(codesAfter(30_000)).containsExactly("node-slow");
     }
 
     @Test
     void pausingNodeIsNamedAndDoesNotBlameItsPeers() {
         assertThat(codesAfter(0)).isEmpty();
-        stability = new Stability(0, Map.of("node-2", 19_000L), false);
+        stability = new Stability(0, Map.of("node-2", 19_000L), false, Impairments.NONE);
         assertThat(codesAfter(30_000)).isEmpty();
-        stability = new Stability(0, Map.of("node-2", 40_000L), false);
+        stability = new Stability(0, Map.of("node-2", 40_000L), false, Impairments.NONE);
         assertThat(codesAfter(30_000)).containsExactly("node-slow");
         assertThat(codesAfter(60_000)).isEmpty();
-        stability = new Stability(0, Map.of("node-1", 40_000L, "node-2", 82_000L, "node-10", 42_000L), false);
+        stability = new Stability(
+                0, Map.of("node-1", 40_000L, "node-2", 82_000L, "node-10", 42_000L), false, Impairments.NONE);
         uptimeMillis += 60_000;
         assertThat(findings()).extracting(Finding::name).containsExactly("node-1");
     }
@@ -460,10 +475,10 @@ class FindingsTest {
     @Test
     void fifthElectionIsReportedForFiveMinutes() {
         for (int elections = 0; elections < 5; elections++) {
-            stability = new Stability(elections, Map.of(), false);
+            stability = new Stability(elections, Map.of(), false, Impairments.NONE);
             assertThat(codesAfter(120_000)).isEmpty();
         }
-        stability = new Stability(5, Map.of(), false);
+        stability = new Stability(5, Map.of(), false, Impairments.NONE);
         assertThat(codesAfter(120_000)).containsExactly("elections");
         assertThat(codesAfter(300_001)).isEmpty();
     }
@@ -505,25 +520,9 @@ class FindingsTest {
         Latency none = Latency.NONE;
         reports.put(
                 node,
-                new NodeReport(
-                        node,
-                        0,
-                        NodeState.FOLLOWER,
-                        "",
-                        none,
-                        none,
-                        none,
-                        Map.of(),
-                        0,
-                        -1,
-                        -1,
-                        0,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "",
-                        NodeReport.NO_UPGRADE,
-                        impairments));
+                Views.report(node, NodeState.FOLLOWER)
+                        .with("impairments", impairments)
+                        .build());
     }
 
     private List<String> codesAfter(long millis) {
@@ -533,7 +532,7 @@ class FindingsTest {
 
     private void report(Map<String, Latency> acks) {
         Latency none = Latency.NONE;
-        reports.put("node-1", new NodeReport("node-1", 0, state, "", none, none, none, acks, 0, -1, -1, 0, List.of()));
+        reports.put("node-1", Views.report("node-1", state).with("acks", acks).build());
     }
 
     private void consumer(long settled, long longestMillis) {
@@ -552,8 +551,15 @@ class FindingsTest {
         queue(
                 "orders",
                 ready,
-                new NodeStatus.DeliveryView(
-                        "orders.dlq", inFlight, blocked, 0, acked, 0, 0, 0, age, "", blocked, blocker, oldest),
+                Views.deliveries("orders.dlq")
+                        .with("inFlight", inFlight)
+                        .with("delayed", blocked)
+                        .with("acked", acked)
+                        .with("oldestMillis", age)
+                        .with("blocked", blocked)
+                        .with("blocker", blocker)
+                        .with("oldest", oldest)
+                        .build(),
                 false);
     }
 
@@ -567,20 +573,8 @@ class FindingsTest {
 
     @Test
     void staleReportOfAFormerLeaderShowsNoSecondLeader() {
-        NodeReport stale = new NodeReport(
-                "node-2",
-                900,
-                NodeState.LEADER,
-                "",
-                Latency.NONE,
-                Latency.NONE,
-                Latency.NONE,
-                Map.of(),
-                0,
-                -1,
-                -1,
-                0,
-                List.of());
+        NodeReport stale =
+                Views.report("node-2", NodeState.LEADER).with("ageMillis", 900).build();
         assertThat(Summaries.nodes(status(), List.of(stale)))
                 .extracting(NodeSummary::state)
                 .containsExactly("LEADER", "FOLLOWER", "CONNECTED");
@@ -592,21 +586,9 @@ class FindingsTest {
         List<OverdueSingleton> overdue = List.of(new OverdueSingleton("report", 12_500));
         reports.put(
                 "node-2",
-                new NodeReport(
-                        "node-2",
-                        0,
-                        NodeState.FOLLOWER,
-                        "",
-                        none,
-                        none,
-                        none,
-                        Map.of(),
-                        0,
-                        -1,
-                        -1,
-                        0,
-                        List.of(),
-                        overdue));
+                Views.report("node-2", NodeState.FOLLOWER)
+                        .with("overdueSingletons", overdue)
+                        .build());
         assertThat(findings())
                 .singleElement()
                 .extracting(Finding::code, Finding::name, Finding::summary)
@@ -633,27 +615,23 @@ class FindingsTest {
         long micros = fsyncMillis * 1_000;
         reports.put(
                 node,
-                new NodeReport(
-                        node,
-                        0,
-                        NodeState.FOLLOWER,
-                        "",
-                        Latency.NONE,
-                        Latency.NONE,
-                        new Latency(10, micros, micros, micros, micros),
-                        Map.of(),
-                        0,
-                        freeBytes,
-                        200 * GIB,
-                        expiry,
-                        consumers));
+                Views.report(node, NodeState.FOLLOWER)
+                        .with("fsyncs", new Latency(10, micros, micros, micros, micros))
+                        .with("diskFreeBytes", freeBytes)
+                        .with("diskTotalBytes", 200 * GIB)
+                        .with("certificateExpiryMillis", expiry)
+                        .with("consumers", consumers)
+                        .build());
     }
 
     private void queue(String name, long ready, long dead, long oldestMillis, boolean paused) {
         queue(
                 name,
                 ready,
-                new NodeStatus.DeliveryView(name + ".dlq", 0, 0, dead, 0, 0, 0, 0, oldestMillis, ""),
+                Views.deliveries(name + ".dlq")
+                        .with("dead", dead)
+                        .with("oldestMillis", oldestMillis)
+                        .build(),
                 paused);
     }
 
@@ -672,7 +650,8 @@ class FindingsTest {
                 deliveries,
                 0,
                 0,
-                paused));
+                paused,
+                name));
     }
 
     private List<String> codes() {
@@ -709,7 +688,8 @@ class FindingsTest {
                         0,
                         0,
                         0,
-                        false))
+                        false,
+                        ""))
                 .toList();
         return new NodeStatus(
                 VOTERS.get(0),
@@ -723,14 +703,18 @@ class FindingsTest {
                 1,
                 VOTERS,
                 MemberRole.VOTER,
-                new NodeStatus.QuorumView(2, 2, 2, 3 - disconnected.size(), leads),
+                Views.quorums(2, 2, 2, 3 - disconnected.size(), leads),
                 new NodeStatus.LogView(1, 1, 1, 1, 1, 0),
                 new NodeStatus.AppliedView(1, 0, 1, "", 0, 1_000, resources),
-                new NodeStatus.DiskView(0, DiskHealth.FINE, "", 0, 0, 0),
+                new NodeStatus.DiskView(0, DiskHealth.FINE, "", 0, 0, 0, 0),
                 new NodeStatus.ActivityView(0, 0, 0, 0, uptimeMillis, 0, stability),
                 FeatureLevel.LATEST,
                 peers,
                 queues,
+                List.of(),
+                Duration.ZERO,
+                "",
+                List.of(),
                 List.of());
     }
 }

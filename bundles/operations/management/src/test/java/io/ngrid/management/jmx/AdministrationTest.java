@@ -17,7 +17,6 @@ import io.ngrid.management.EventInfo;
 import io.ngrid.management.FindingInfo;
 import io.ngrid.management.LatencyInfo;
 import io.ngrid.management.LockInfo;
-import io.ngrid.management.NodeInfo;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
 import io.ngrid.management.QueueInfo;
@@ -36,8 +35,8 @@ import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.Selection;
+import io.ngrid.testkit.Views;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.RecordComponent;
 import java.security.PrivilegedAction;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,14 +45,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.management.ConstructorParameters;
 import javax.management.JMException;
 import javax.management.JMX;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
-import javax.management.StandardMBean;
 import javax.management.remote.JMXPrincipal;
 import javax.security.auth.Subject;
 import org.junit.jupiter.api.AfterEach;
@@ -89,7 +86,12 @@ class AdministrationTest {
     void populate() {
         view.setPeer("node-2", MemberRole.VOTER, "s2", DiskHealth.FINE);
         view.addQueue("orders", "string");
-        view.setQueue("mail", "string", 3, 0, new NodeStatus.DeliveryView("mail.dlq", 0, 0, 2, 0, 0, 0, 0, 0, ""));
+        view.setQueue(
+                "mail",
+                "string",
+                3,
+                0,
+                Views.deliveries("mail.dlq").with("dead", 2).build());
         view.addQueue("mail.dlq", "string");
         view.reports.add(report("node-1", NodeState.LEADER, FAST, Map.of("node-2", SLOW), EXPIRY + 1_000, List.of()));
         view.reports.add(report(
@@ -98,7 +100,7 @@ class AdministrationTest {
                 SLOW,
                 Map.of(),
                 EXPIRY,
-                List.of(new ConsumerReport("orders", "node-2", "shop [7]", 3_000, FAST))));
+                List.of(Views.consumer("orders", "node-2", "shop [7]", 3_000, FAST))));
     }
 
     private static NodeReport report(
@@ -108,8 +110,14 @@ class AdministrationTest {
             Map<String, Latency> acks,
             long expiry,
             List<ConsumerReport> consumers) {
-        return new NodeReport(
-                id, 0, state, "", Latency.NONE, Latency.NONE, fsyncs, acks, 0, 30L << 30, 40L << 30, expiry, consumers);
+        return Views.report(id, state)
+                .with("fsyncs", fsyncs)
+                .with("acks", acks)
+                .with("diskFreeBytes", 30L << 30)
+                .with("diskTotalBytes", 40L << 30)
+                .with("certificateExpiryMillis", expiry)
+                .with("consumers", consumers)
+                .build();
     }
 
     @AfterEach
@@ -303,12 +311,12 @@ class AdministrationTest {
 
     @Test
     void showsLocksAndAuditsRaisingTheirTokens() {
-        view.locks.add(new LockView("report", 1_234, "node-2", "<html>\n", 15_000, 12_500));
+        view.locks.add(new LockView("report", 1_234, "node-2", "<html>\n", 15_000, 12_500, false));
 
         assertThat(cluster.getLocks())
                 .containsExactly("report: held on node-2; token 1234; 12 s of 15 s left; " + Printable.of("<html>\n"));
         assertThat(cluster.getLockData())
-                .containsExactly(new LockInfo("report", 1_234, "node-2", " <html>\n", 15_000, 12_500));
+                .containsExactly(new LockInfo("report", 1_234, "node-2", " <html>\n", 15_000, 12_500, false));
         assertThat(cluster.raiseTokens(5_000)).isEqualTo("the next token is 5001");
         assertThat(cluster.readEvents(1)).extracting(EventInfo::action).containsExactly("lock-floor");
     }
@@ -346,86 +354,6 @@ class AdministrationTest {
         assertThat(Lines.of(delayed(-1, "", Map.of()))).doesNotContain("key", "header");
         assertThat(OpenData.of(waiting).orderingKey()).isEqualTo(" <html>k");
         assertThat(OpenData.of(waiting).headers()).isEqualTo(Map.of(" <html>", " <html>v", "  <html>", "a\nb"));
-    }
-
-    /** The current form of an element. */
-    public interface ElementMXBean {
-        ElementInfo getElement();
-    }
-
-    /** The form of release 1.2. */
-    public interface OldElementMXBean {
-        OldElement getElement();
-    }
-
-    public record OldElement(
-            long sequence,
-            String state,
-            int attempts,
-            long ageMillis,
-            long remainingMillis,
-            String node,
-            String reason,
-            String format,
-            String content,
-            int sizeBytes,
-            boolean truncated,
-            String note) {}
-
-    @Test
-    void proxiesReadTheElementsOfOlderAndNewerNodes() throws JMException {
-        Content content = new Content(Content.Format.TEXT, "x", 1, false, "");
-        ElementInfo keyed = OpenData.of(new ElementView(
-                1,
-                ElementState.DELAYED,
-                0,
-                0,
-                -1,
-                "",
-                "",
-                content,
-                "k",
-                Map.of("trace", "4b"),
-                9,
-                60_000,
-                7,
-                "shop",
-                5,
-                "",
-                Map.of()));
-        OldElement old = new OldElement(1, "DELAYED", 0, 0, -1, "", "", "TEXT", "x", 1, false, "");
-        ObjectName newNode = new ObjectName("test:node=new");
-        ObjectName oldNode = new ObjectName("test:node=old");
-        server.registerMBean(new StandardMBean((ElementMXBean) () -> keyed, ElementMXBean.class, true), newNode);
-        server.registerMBean(new StandardMBean((OldElementMXBean) () -> old, OldElementMXBean.class, true), oldNode);
-
-        assertThat(JMX.newMXBeanProxy(server, newNode, ElementMXBean.class).getElement())
-                .isEqualTo(keyed);
-        assertThat(JMX.newMXBeanProxy(server, newNode, OldElementMXBean.class).getElement())
-                .isEqualTo(old);
-        assertThat(JMX.newMXBeanProxy(server, oldNode, ElementMXBean.class).getElement())
-                .isEqualTo(OpenData.of(delayed(-1, "", Map.of())));
-    }
-
-    /** A proxy selects the constructor whose annotation matches the items that a node has sent. */
-    @Test
-    void everyConstructorOfAnExtendedTypeIsAvailableToProxies() {
-        assertThat(List.<Class<?>>of(
-                        ElementInfo.class,
-                        QueueInfo.class,
-                        ConsumerInfo.class,
-                        NodeInfo.class,
-                        FindingInfo.class,
-                        LockInfo.class))
-                .allSatisfy(type -> assertThat(type.getConstructors())
-                        .hasSizeGreaterThan(1)
-                        .allSatisfy(constructor -> assertThat(constructor
-                                        .getAnnotation(ConstructorParameters.class)
-                                        .value())
-                                .containsExactlyElementsOf(Stream.of(type.getRecordComponents())
-                                        .limit(constructor.getParameterCount())
-                                        .map(RecordComponent::getName)
-                                        .toList())));
     }
 
     private static ElementView delayed(long remainingMillis, String key, Map<String, String> headers) {

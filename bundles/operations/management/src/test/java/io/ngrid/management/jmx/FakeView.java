@@ -10,6 +10,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.Versioned;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
@@ -17,14 +18,18 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.HeldElement;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.Selection;
+import io.ngrid.spi.view.Stability;
 import io.ngrid.spi.view.Transferred;
+import io.ngrid.testkit.Views;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,11 +100,13 @@ final class FakeView implements NodeView {
                 DeliverySettings.UNSET,
                 deliveries,
                 2.5,
-                1.5));
+                1.5,
+                false,
+                name));
     }
 
     void addMap(String name, String keyCodec, String valueCodec) {
-        maps.add(new NodeStatus.MapView(name, keyCodec, List.of(), valueCodec, List.of(), 2, 20, 5, 3));
+        maps.add(new NodeStatus.MapView(name, keyCodec, List.of(), valueCodec, List.of(), 2, 20, 5, 3, 20));
     }
 
     @Override
@@ -118,17 +125,19 @@ final class FakeView implements NodeView {
                 4,
                 Stream.concat(Stream.of(id), voters.stream()).toList(),
                 MemberRole.VOTER,
-                new NodeStatus.QuorumView(1, 1, 1, 1, true),
+                Views.quorums(1, 1, 1, 1, true),
                 new NodeStatus.LogView(1, 10, 10, 10, 10, 0),
-                new NodeStatus.AppliedView(10, 0, 9, "00000000000000af", 70, 1000),
-                new NodeStatus.DiskView(4096, DiskHealth.FINE, "", 5, 120, 300),
-                new NodeStatus.ActivityView(1, 1, 0, 0, 60_000, 3),
+                new NodeStatus.AppliedView(10, 0, 9, "00000000000000af", 70, 1000, QueueResources.NONE),
+                new NodeStatus.DiskView(4096, DiskHealth.FINE, "", 5, 120, 300, 0),
+                new NodeStatus.ActivityView(1, 1, 0, 0, 60_000, 3, Stability.UNDISTURBED),
                 1,
                 List.copyOf(peers),
                 List.copyOf(queues),
                 List.copyOf(maps),
                 Duration.ZERO,
-                "1.0.0");
+                "1.0.0",
+                List.of(),
+                List.of());
     }
 
     @Override
@@ -273,5 +282,30 @@ final class FakeView implements NodeView {
     @Override
     public long raiseTokens(long floor) {
         return floor;
+    }
+
+    @Override
+    public long beginInstallation(String version) {
+        throw new UnsupportedOperationException("beginInstallation");
+    }
+
+    @Override
+    public void endInstallation(long token) {
+        throw new UnsupportedOperationException("endInstallation");
+    }
+
+    @Override
+    public ElementStore elements(String queue) {
+        throw new UnsupportedOperationException("elements");
+    }
+
+    @Override
+    public Versioned<byte[]> mapValue(String map, byte[] key) {
+        throw new UnsupportedOperationException("mapValue");
+    }
+
+    @Override
+    public String deleteKeptFiles(String directory) {
+        throw new UnsupportedOperationException("deleteKeptFiles");
     }
 }

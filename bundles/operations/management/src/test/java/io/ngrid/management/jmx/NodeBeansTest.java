@@ -18,6 +18,7 @@ import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.Views;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.charset.StandardCharsets;
@@ -270,7 +271,17 @@ class NodeBeansTest {
                 "string",
                 110,
                 12,
-                new NodeStatus.DeliveryView("orders.dlq", 1, 2, 3, 4, 5, 6, 7, 8_000, "node-2"));
+                Views.deliveries("orders.dlq")
+                        .with("inFlight", 1)
+                        .with("delayed", 2)
+                        .with("dead", 3)
+                        .with("acked", 4)
+                        .with("expired", 5)
+                        .with("dropped", 6)
+                        .with("redelivered", 7)
+                        .with("oldestMillis", 8_000)
+                        .with("oldestHolder", "node-2")
+                        .build());
         beans.refresh();
         QueueMXBean queue = proxy("type=Queue,node=node-1,name=orders", QueueMXBean.class);
         assertThat(queue.getOfferedPerSecond()).isEqualTo(2.5);

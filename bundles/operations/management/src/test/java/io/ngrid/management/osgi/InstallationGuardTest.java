@@ -88,8 +88,6 @@ class InstallationGuardTest {
     void refusesALowerLevelAndTheSameVersionEvenIfForced() {
         assertThatThrownBy(() -> admit(1, new ReleaseArchive("1.5.0", 10, Set.of()), true))
                 .hasMessageContaining("1.5.0 supports only level 10");
-        assertThatThrownBy(() -> admit(1, new ReleaseArchive("1.4.0", 9, Set.of()), true))
-                .hasMessageContaining("installs 1.5.0 and later");
         assertThatThrownBy(() ->
                         admit(1, new ReleaseArchive(view(1).status().version(), FeatureLevel.LATEST, Set.of()), true))
                 .hasMessageContaining("already runs");

@@ -18,6 +18,7 @@ import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
+import io.ngrid.testkit.Views;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,7 +61,7 @@ class ManagementSizesTest {
     @Test
     void aReportHasConsumersUpToItsLimitEvenIfTheirNamesAreLong() {
         ConsumerReport consumer =
-                new ConsumerReport("q".repeat(Names.MAX_NAME), "node-2", "€".repeat(600), 0, Latency.NONE);
+                Views.consumer("q".repeat(Names.MAX_NAME), "node-2", "€".repeat(600), 0, Latency.NONE);
 
         peer.completeConsumers(measured -> Collections.nCopies(NodeReport.MAX_CONSUMERS + 1, consumer));
 

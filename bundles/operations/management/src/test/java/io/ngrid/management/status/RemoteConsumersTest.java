@@ -9,13 +9,14 @@ import io.ngrid.api.ClientLink;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.testkit.FakeGateway;
+import io.ngrid.testkit.Views;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RemoteConsumersTest {
     private static final String SERVER = "server [9]";
     private static final Latency HANDLING = new Latency(1, 2, 3, 4, 5);
-    private static final ConsumerReport SHOP = new ConsumerReport("orders", "n", "shop [7]", 1, Latency.NONE);
+    private static final ConsumerReport SHOP = Views.consumer("orders", "n", "shop [7]", 1, Latency.NONE);
 
     private final FakeGateway gateway = new FakeGateway();
 
@@ -31,12 +32,12 @@ class RemoteConsumersTest {
         assertThat(complete(
                         SERVER,
                         SHOP,
-                        new ConsumerReport("orders", "n", SERVER, 20, HANDLING),
-                        new ConsumerReport("left", "n", SERVER, 30, HANDLING)))
+                        Views.consumer("orders", "n", SERVER, 20, HANDLING),
+                        Views.consumer("left", "n", SERVER, 30, HANDLING)))
                 .containsExactlyInAnyOrder(
                         SHOP,
-                        new ConsumerReport("orders", "n", "3 fake consumers: a, b", 20, HANDLING, 3),
-                        new ConsumerReport("idle", "n", "1 fake consumer: a", -1, Latency.NONE, 1));
+                        Views.remoteConsumers("orders", "n", "3 fake consumers: a, b", 20, HANDLING, 3),
+                        Views.remoteConsumers("idle", "n", "1 fake consumer: a", -1, Latency.NONE, 1));
     }
 
     @Test
@@ -51,7 +52,7 @@ class RemoteConsumersTest {
 
     @Test
     void plainJavaKeepsTheEntryOfTheApplication() {
-        ConsumerReport application = new ConsumerReport("orders", "n", "", 1, HANDLING);
+        ConsumerReport application = Views.consumer("orders", "n", "", 1, HANDLING);
 
         assertThat(complete("", application)).containsExactly(application);
     }

@@ -117,7 +117,7 @@ class FailureReportsTest {
         ClusterQueue<String> queue = queue(FeatureLevel.LATEST, 20, Codecs.string());
         queue.offer("a", OfferOptions.NONE.withTimeToLive(Duration.ofMinutes(5)));
         Duration hour = Duration.ofHours(1);
-        consumeUntilDead(queue, new ConsumerSettings(1, 0, hour, hour), element -> {
+        consumeUntilDead(queue, ConsumerSettings.DEFAULT.withLease(hour).withHandlingMax(hour), element -> {
             grid.advanceLogTime(Duration.ofMinutes(6));
             fail(element);
         });
@@ -131,7 +131,9 @@ class FailureReportsTest {
         queue.offer("a");
         Duration second = Duration.ofSeconds(1);
         consumers.add(QueueConsumer.start(
-                queue, new ConsumerSettings(1, 0, second, second), element -> new CountDownLatch(1).await()));
+                queue,
+                ConsumerSettings.DEFAULT.withLease(second).withHandlingMax(second),
+                element -> new CountDownLatch(1).await()));
         await().untilAsserted(() -> assertThat(trace())
                 .startsWith("The listener exceeded handling.max")
                 .contains("CountDownLatch.await(", "FailureReportsTest."));

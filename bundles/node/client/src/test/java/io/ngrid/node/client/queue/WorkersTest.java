@@ -50,7 +50,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class WorkersTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final ConsumerSettings SHORT_LIMITS = new ConsumerSettings(1, 0, SECOND, SECOND);
+    private static final ConsumerSettings SHORT_LIMITS =
+            ConsumerSettings.DEFAULT.withLease(SECOND).withHandlingMax(SECOND);
     private static final List<String> FIVE = List.of("1", "2", "3", "4", "5");
 
     private final OneNodeGrid grid = new OneNodeGrid();

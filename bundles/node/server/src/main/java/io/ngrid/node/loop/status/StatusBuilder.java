@@ -242,7 +242,7 @@ public final class StatusBuilder {
                         : configuration.voters().stream().map(Member::node).toList(),
                 role(self, nodeState, configuration),
                 health == null
-                        ? new NodeStatus.QuorumView(config.replicationQuorum(), 0, 0, 0, false)
+                        ? new NodeStatus.QuorumView(config.replicationQuorum(), 0, 0, 0, false, false, 0, "")
                         : quorums(
                                 health,
                                 writesAllowed,

@@ -92,7 +92,7 @@ class QueueMemoryTest {
             QueueState queue = switch (this) {
                 case DEAD_LETTERS, SCATTERED_DEAD_LETTERS, DEAD_LETTERS_OF_LEVEL_9 ->
                     QueueState.deadLetters(EMPTY, SETTINGS);
-                case SIZES -> EMPTY.with(SETTINGS.with(new DeliverySettings(null, null, Long.MAX_VALUE, null, null)));
+                case SIZES -> EMPTY.with(SETTINGS.with(DeliverySettings.UNSET.withCapacityBytes(Long.MAX_VALUE)));
                 default -> EMPTY;
             };
             Random random = new Random(1);
