@@ -181,11 +181,7 @@ final class HoldingApplication {
         }
     }
 
-    private @Nullable SharedLease nextOwner(LossPolicy policy, @Nullable SharedLease current) {
-        EntryLeases replica = replica();
-        if (current == null && (replica == null || !replica.supportsOwners())) {
-            return null;
-        }
+    private SharedLease nextOwner(LossPolicy policy) {
         SharedLease owner = owners.get(policy);
         if (owner == null || owner.hasTimedOut(now())) {
             Owner id = new Owner(new UUID(prefix, ++numbers), "application", LEASE_NANOS);
@@ -205,7 +201,7 @@ final class HoldingApplication {
         String name = node + "-" + ++numbers;
         Lease lease = new Lease(bytes("member-" + random.nextInt(KEYS)), EntryLeases.ANY_VERSION, LEASE_NANOS);
         Put put = new Put(clusterId(), lease, bytes(name + "/0"));
-        SharedLease by = nextOwner(policy, null);
+        SharedLease by = nextOwner(policy);
         holding++;
         write(action(put, by), (result, error) -> {
             holding--;
@@ -213,21 +209,21 @@ final class HoldingApplication {
                 EntryState<SharedLease> state = new EntryState<>(policy, null, put, version.value(), by, now());
                 Handle handle = new Handle(name, policy, state, text(put.value()), now());
                 handles.add(handle);
-                if (by != null && by.isReleased()) {
+                if (by.isReleased()) {
                     close(handle);
                 }
             }
         });
     }
 
-    private Action action(Put put, @Nullable SharedLease by) {
+    private Action action(Put put, SharedLease by) {
         long version = put.expected().version();
         MapAction.Condition condition = version == EntryLeases.ANY_VERSION
                 ? MapAction.Condition.ALWAYS
                 : version == EntryLeases.ABSENT ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
         MapAction.Put action =
                 new MapAction.Put(MAP, put.expected().key(), put.value(), condition, Math.max(0, version));
-        return by == null ? new MapAction.Hold(action, LEASE_NANOS) : new OwnerAction.Hold(action, term(by).owner);
+        return new OwnerAction.Hold(action, term(by).owner);
     }
 
     private void update(Handle handle, String value) {
@@ -271,7 +267,7 @@ final class HoldingApplication {
     private void send(Handle handle, Put put, Consumer<Boolean> onEnd) {
         require(handle, !handle.closed, "writes after it was closed");
         require(handle, handle.phase != Phase.LOST, "writes after it has given up");
-        SharedLease by = nextOwner(handle.policy, handle.state.owner());
+        SharedLease by = nextOwner(handle.policy);
         write(action(put, by), (result, error) -> {
             boolean executed = !(error instanceof NotExecutedException);
             onEnd.accept(executed);
@@ -308,12 +304,10 @@ final class HoldingApplication {
         for (Handle handle : List.copyOf(handles)) {
             EntryState<SharedLease> state = handle.state;
             if (state.needsListing()) {
-                state.joinOwner(nextOwner(handle.policy, state.owner()));
+                state.joinOwner(nextOwner(handle.policy));
             }
             SharedLease owner = state.owner();
-            if (owner == null && state.needsListing()) {
-                renew(null, List.of(handle));
-            } else if (owner != null && !owner.isReleased() && !owner.hasTimedOut(now()) && !renewed.contains(owner)) {
+            if (owner != null && !owner.isReleased() && !owner.hasTimedOut(now()) && !renewed.contains(owner)) {
                 renewed.add(owner);
             }
         }
@@ -328,14 +322,12 @@ final class HoldingApplication {
         }
     }
 
-    private void renew(@Nullable SharedLease owner, List<Handle> listed) {
+    private void renew(SharedLease owner, List<Handle> listed) {
         List<Lease> leases = listed.stream().map(handle -> handle.state.lease()).toList();
-        Action action = owner == null
-                ? new MapAction.Touch(MAP, leases)
-                : new OwnerAction.Renew(MAP, List.of(new Renewal(term(owner).owner, LEASE_NANOS, leases)));
+        Action action = new OwnerAction.Renew(MAP, List.of(new Renewal(term(owner).owner, LEASE_NANOS, leases)));
         track(node.client().renew(action, TIMEOUT_NANOS), (result, error) -> {
             SharedLease by = null;
-            if (owner != null && result instanceof Result.Touched) {
+            if (result instanceof Result.Touched) {
                 term(owner).acknowledgedAt = now();
                 by = owner.renewed(now()) ? owner : null;
             }

@@ -80,24 +80,7 @@ public interface EntryLeases {
      */
     String awaitClusterId();
 
-    /**
-     * Writes a value, and waits for the result.
-     *
-     * @param map the name of the map
-     * @param lease the entry
-     * @param value the encoded value
-     * @return the new version, or 0 if the entry does not have the expected one
-     */
-    long put(String map, Lease lease, byte[] value);
 
-    /**
-     * Renews entries in one write, which overtakes other writes and never blocks.
-     *
-     * @param map the name of the map
-     * @param leases the entries
-     * @return the positions of those that do not have the expected version
-     */
-    CompletableFuture<List<Integer>> renew(String map, List<Lease> leases);
 
     /**
      * Removes an entry if it has the expected version.
@@ -125,44 +108,33 @@ public interface EntryLeases {
      */
     boolean canServe();
 
-    /**
-     * Returns whether entries can have an {@link Owner}.
-     *
-     * @return false below feature level 13, and for a node of an earlier release
-     * @since 1.10
-     */
-    default boolean supportsOwners() {
-        return false;
-    }
 
     /**
-     * Like {@link #put(String, Lease, byte[])}, for an entry with an owner.
+     * Writes a value, and waits for the result.
      *
      * @param map the name of the map
      * @param lease the entry
      * @param value the encoded value
-     * @param owner requires {@link #supportsOwners}, unless it is null
+     * @param owner the owner
      * @return the new version, or 0 if the entry does not have the expected one
      * @since 1.10
      */
-    default long put(String map, Lease lease, byte[] value, @Nullable Owner owner) {
-        return put(map, lease, value);
-    }
+    long put(String map, Lease lease, byte[] value, Owner owner);
 
     /**
-     * Like {@link #put(String, Lease, byte[], Owner)}, but blocks only while the node has too many pending calls. Requires a result of {@link #find}.
+     * Like {@link #put}, but blocks only while the node has too many pending calls. Requires a result of {@link #find}.
      *
      * @param map the name of the map
      * @param lease the entry, whose version may also be {@link #ABSENT}
      * @param value the encoded value
-     * @param owner the owner, or null
+     * @param owner the owner
      * @return the new version, or 0 if the entry does not have the expected one
      * @since 1.10
      */
-    CompletableFuture<Long> putAsync(String map, Lease lease, byte[] value, @Nullable Owner owner);
+    CompletableFuture<Long> putAsync(String map, Lease lease, byte[] value, Owner owner);
 
     /**
-     * Like {@link #renew}, for owners. Requires {@link #supportsOwners}.
+     * Renews owners in one write, which overtakes other writes and never blocks.
      *
      * @param map the name of the map
      * @param renewals the owners
@@ -172,7 +144,7 @@ public interface EntryLeases {
     CompletableFuture<List<Integer>> renewOwners(String map, List<Renewal> renewals);
 
     /**
-     * Removes all entries of an owner. Requires {@link #supportsOwners}.
+     * Removes all entries of an owner.
      *
      * @param map the name of the map
      * @param owner the ID of the owner

@@ -390,22 +390,6 @@ class HeldEntriesTest {
         assertThat(listed.take()).isEqualTo(1);
     }
 
-    @Test
-    void entryWithoutAnOwnerGetsOneWhenTheLevelRises() {
-        EntryLeases latest = current;
-        intercept("supportsOwners", (arguments, call) -> false);
-        HeldEntry<String> entry = owner.hold(map, "k", "v", LEASE, GIVE_UP);
-        held.renewAhead(0);
-        long version = map.getVersioned("k").version();
-        assertThat(node.applied().map("m").hasOwners()).isFalse();
-
-        current = latest;
-        held.renewAhead(0);
-
-        assertThat(map.getVersioned("k").version()).isEqualTo(version);
-        assertThat(node.applied().map("m").hasOwners()).isTrue();
-        assertThat(entry.isHeld()).isTrue();
-    }
 
     private void loseAnswersToPuts() {
         intercept("put", (arguments, call) -> {

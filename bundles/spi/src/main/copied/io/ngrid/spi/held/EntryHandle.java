@@ -147,18 +147,17 @@ final class EntryHandle<V> implements HeldEntry<V> {
         return state.needsListing() ? state.lease() : null;
     }
 
-    /** Chooses the owner whose next renewal lists this entry. Returns null if the cluster does not support owners. */
-    synchronized @Nullable SharedLease joinOwner(EntryLeases node) {
+    /** Chooses the owner whose next renewal lists this entry. Returns null if the entry has been lost. */
+    synchronized @Nullable SharedLease joinOwner() {
         if (state.isRenewed()) {
-            state.joinOwner(nextOwner(node));
+            state.joinOwner(nextOwner());
             countOwner();
         }
         return state.owner();
     }
 
-    /** A node that has just started does not know the feature level yet. */
-    private @Nullable SharedLease nextOwner(EntryLeases node) {
-        return state.owner() != null || node.supportsOwners() ? owner.sharedLease(map, leaseNanos, resumes) : null;
+    private SharedLease nextOwner() {
+        return owner.sharedLease(map, leaseNanos, resumes);
     }
 
     synchronized boolean startListing(SharedLease by) {
@@ -208,17 +207,17 @@ final class EntryHandle<V> implements HeldEntry<V> {
         SharedLease by;
         synchronized (this) {
             check(node);
-            by = state.isRenewed() ? nextOwner(node) : null;
             put = state.startUpdate(value);
             if (put == null) {
                 publish();
                 return false;
             }
+            by = nextOwner();
         }
         try {
             long version;
             try {
-                version = node.put(map, put.expected(), value, by == null ? null : by.owner);
+                version = node.put(map, put.expected(), value, by.owner);
             } catch (RuntimeException | Error e) {
                 failed(put, e);
                 throw e;
@@ -296,11 +295,11 @@ final class EntryHandle<V> implements HeldEntry<V> {
             if (owner.hasEnded() || !state.startRewrite()) {
                 return; // the entry is closed or about to be, so no further step follows
             }
-            by = nextOwner(node);
+            by = nextOwner();
         }
         CompletableFuture<Long> write;
         try {
-            write = node.putAsync(map, put.expected(), put.value(), by == null ? null : by.owner);
+            write = node.putAsync(map, put.expected(), put.value(), by.owner);
         } catch (RuntimeException e) {
             write = CompletableFuture.failedFuture(e);
         }

@@ -91,8 +91,8 @@ public final class EntryOwner {
         Lease requested = new Lease(put.key(), EntryLeases.ANY_VERSION, lease.toNanos());
         boolean resumes = policy == LossPolicy.HOLD_AGAIN;
         String cluster = node.awaitClusterId();
-        SharedLease by = node.supportsOwners() ? sharedLease(put.map(), requested.nanos(), resumes) : null;
-        long version = node.put(put.map(), requested, put.value(), by == null ? null : by.owner);
+        SharedLease by = sharedLease(put.map(), requested.nanos(), resumes);
+        long version = node.put(put.map(), requested, put.value(), by.owner);
         Stored stored = resumes ? node.find(put.map(), requested) : null;
         return new EntryState<>(
                 policy,

@@ -113,7 +113,7 @@ public final class EntryState<O extends EntryState.Owner> {
     /** When the last write or listing was acknowledged. An entry excludes no other writer, so a late loss is harmless. */
     private long renewedAt;
 
-    /** Null below feature level 13. */
+    /** Null in the phases that have none. */
     private @Nullable O owner;
 
     /** The owner whose renewal lists this version and is still unanswered. */
@@ -280,7 +280,7 @@ public final class EntryState<O extends EntryState.Owner> {
     }
 
     /** Sets the owner whose next renewal lists this entry. */
-    public void joinOwner(@Nullable O next) {
+    public void joinOwner(O next) {
         if (isRenewed()) {
             setOwner(next);
         }

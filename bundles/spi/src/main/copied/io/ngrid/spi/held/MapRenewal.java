@@ -132,15 +132,12 @@ final class MapRenewal {
         }
         for (EntryHandle<?> entry : unconfirmed) {
             Lease lease = entry.leaseToList(node);
-            if (lease == null) {
+            SharedLease owner = lease == null ? null : entry.joinOwner();
+            if (lease == null || owner == null) {
                 continue;
             }
-            SharedLease owner = entry.joinOwner(node);
-            if (owner != null) {
-                owners.add(owner);
-            }
-            if ((round.contains(owner) || due.test(entry.age(), lease.nanos()))
-                    && (owner == null || entry.startListing(owner))) {
+            owners.add(owner);
+            if ((round.contains(owner) || due.test(entry.age(), lease.nanos())) && entry.startListing(owner)) {
                 round.add(owner, entry, lease);
             }
         }

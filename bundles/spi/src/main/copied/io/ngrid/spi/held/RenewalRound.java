@@ -26,14 +26,13 @@ final class RenewalRound {
 
     private record Listed(EntryHandle<?> entry, Lease lease) {}
 
-    /** The entries that one write lists for an owner, or without one. */
-    private record Part(@Nullable SharedLease owner, List<Listed> entries) {}
+    /** The entries that one write lists for an owner. */
+    private record Part(SharedLease owner, List<Listed> entries) {}
 
     private final String map;
     private final LongSupplier clock;
     private final long extraNanos;
     private final Map<SharedLease, List<Listed>> owned = new LinkedHashMap<>();
-    private final List<Listed> unowned = new ArrayList<>();
 
     /** @param extraNanos is added to each lease */
     RenewalRound(String map, LongSupplier clock, long extraNanos) {
@@ -46,24 +45,20 @@ final class RenewalRound {
         owned.putIfAbsent(owner, new ArrayList<>());
     }
 
-    void add(@Nullable SharedLease owner, EntryHandle<?> entry, Lease lease) {
-        (owner == null ? unowned : owned.computeIfAbsent(owner, absent -> new ArrayList<>()))
+    void add(SharedLease owner, EntryHandle<?> entry, Lease lease) {
+        owned.computeIfAbsent(owner, absent -> new ArrayList<>())
                 .add(new Listed(entry, new Lease(lease.key(), lease.version(), lease.nanos() + extraNanos)));
     }
 
-    boolean contains(@Nullable SharedLease owner) {
-        return owner != null && owned.containsKey(owner);
+    boolean contains(SharedLease owner) {
+        return owned.containsKey(owner);
     }
 
     CompletableFuture<?> send(EntryLeases node) {
         List<Part> owners = new ArrayList<>();
         owned.forEach((owner, entries) -> owners.add(new Part(owner, entries)));
-        List<List<Part>> writes = pack(owners);
-        if (!unowned.isEmpty()) {
-            writes.addAll(pack(List.of(new Part(null, unowned))));
-        }
         return CompletableFuture.allOf(
-                writes.stream().map(write -> send(node, write)).toArray(CompletableFuture[]::new));
+                pack(owners).stream().map(write -> send(node, write)).toArray(CompletableFuture[]::new));
     }
 
     private static List<List<Part>> pack(List<Part> parts) {
@@ -73,9 +68,7 @@ final class RenewalRound {
             List<Listed> entries = part.entries;
             int next = 0;
             do {
-                long header = part.owner == null
-                        ? 0
-                        : OWNER_BYTES + 3L * part.owner.owner.application().length();
+                long header = OWNER_BYTES + 3L * part.owner.owner.application().length();
                 if (room < header + (next < entries.size() ? bytes(entries.get(next)) : 0) || writes.isEmpty()) {
                     writes.add(new ArrayList<>());
                     room = MAX_WRITE_BYTES;
@@ -96,15 +89,12 @@ final class RenewalRound {
     }
 
     private CompletableFuture<?> send(EntryLeases node, List<Part> write) {
-        List<Renewal> renewals = new ArrayList<>();
-        for (Part part : write) {
-            if (part.owner != null) {
-                renewals.add(new Renewal(part.owner.owner, part.owner.owner.leaseNanos() + extraNanos, leases(part)));
-            }
-        }
+        List<Renewal> renewals = write.stream()
+                .map(part -> new Renewal(part.owner.owner, part.owner.owner.leaseNanos() + extraNanos, leases(part)))
+                .toList();
         CompletableFuture<List<Integer>> result;
         try {
-            result = renewals.isEmpty() ? node.renew(map, leases(write.get(0))) : node.renewOwners(map, renewals);
+            result = node.renewOwners(map, renewals);
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }
@@ -121,7 +111,7 @@ final class RenewalRound {
         long now = clock.getAsLong();
         int position = 0;
         for (Part part : write) {
-            SharedLease by = part.owner != null && part.owner.renewed(now) ? part.owner : null;
+            SharedLease by = part.owner.renewed(now) ? part.owner : null;
             for (Listed listed : part.entries) {
                 listed.entry.renewed(listed.lease.version(), !missed.contains(position++), by, now);
             }

@@ -81,20 +81,12 @@ public record SavedElement(
         this(body, attempts, delayNanos, retry, ttlNanos, node, deadLetter, "");
     }
 
-    public SavedElement withoutLastError() {
-        return new SavedElement(body, attempts, delayNanos, retry, ttlNanos, node, deadLetter);
-    }
 
     /** Empty unless it is a dead letter that has one. */
     public String stackTrace() {
         return deadLetter == null ? "" : deadLetter.stackTrace;
     }
 
-    public SavedElement withoutStackTrace() {
-        DeadLetter letter =
-                deadLetter == null ? null : new DeadLetter(deadLetter.reason, deadLetter.attempts, deadLetter.ageNanos);
-        return new SavedElement(body, attempts, delayNanos, retry, ttlNanos, node, letter, lastError);
-    }
 
     /** The feature level that restoring it requires, apart from that of the action. */
     int level() {

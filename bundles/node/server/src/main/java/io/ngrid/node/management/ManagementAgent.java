@@ -209,7 +209,7 @@ public final class ManagementAgent implements AutoCloseable {
     private void received(NodeId from, Notice notice) {
         if (notice instanceof Notice.Report report && report.report().node().equals(from.value())) {
             long now = System.nanoTime();
-            reports.put(from, new Received(report.report(), conditionsOf(report), now));
+            reports.put(from, new Received(report.report(), report.conditions(), now));
             auditTrail.compare(from, report.digest(), now);
         } else if (notice instanceof Notice.Clock clock) {
             scheduler.clock().received(from, clock.epochMillis());
@@ -236,13 +236,6 @@ public final class ManagementAgent implements AutoCloseable {
         }
     }
 
-    private static List<NodeCondition> conditionsOf(Notice.Report notice) {
-        return notice.conditions().isEmpty()
-                ? notice.report().problems().stream()
-                        .map(ReleasedProblems::toCondition)
-                        .toList()
-                : notice.conditions();
-    }
 
     private void accessDisk() {
         ownReport.measureDisk();

@@ -24,8 +24,6 @@ final class CronParser {
             "@monthly", "0 0 1 * *",
             "@yearly", "0 0 1 1 *",
             "@annually", "0 0 1 1 *");
-    private static final List<CronField> UNIX_FIELDS =
-            List.of(CronField.MINUTE, CronField.HOUR, CronField.DAY, CronField.MONTH, CronField.WEEKDAY);
     /** Text without a word or path, which a command would have. The longest name in a field is one like {@code FRIL}. */
     private static final Pattern CRON_FIELDS = Pattern.compile("(?!.*([A-Z]{5}|/[A-Z]))[-A-Z0-9*?#,/ ]*");
     /** Every date falls on every weekday in the 28 years from this one. */

@@ -58,33 +58,25 @@ public final class ClusterLeases implements EntryLeases {
         return clusterId();
     }
 
-    @Override
-    public boolean supportsOwners() {
-        return true;
-    }
+
 
     @Override
-    public long put(String map, Lease lease, byte[] value) {
-        return put(map, lease, value, null);
-    }
-
-    @Override
-    public long put(String map, Lease lease, byte[] value, @Nullable Owner owner) {
+    public long put(String map, Lease lease, byte[] value, Owner owner) {
         return version(lease, ClusterCalls.write(client, hold(map, lease, value, owner), timeoutNanos));
     }
 
     @Override
-    public CompletableFuture<Long> putAsync(String map, Lease lease, byte[] value, @Nullable Owner owner) {
+    public CompletableFuture<Long> putAsync(String map, Lease lease, byte[] value, Owner owner) {
         return ClusterCalls.writeInternal(
                 client, hold(map, lease, value, owner), timeoutNanos, response -> version(lease, response));
     }
 
-    private static Action hold(String map, Lease lease, byte[] value, @Nullable Owner owner) {
+    private static Action hold(String map, Lease lease, byte[] value, Owner owner) {
         MapAction.Condition condition = lease.version() == ANY_VERSION
                 ? MapAction.Condition.ALWAYS
                 : lease.version() == ABSENT ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
         MapAction.Put put = new MapAction.Put(map, lease.key(), value, condition, Math.max(0, lease.version()));
-        return owner == null ? new MapAction.Hold(put, lease.nanos()) : new OwnerAction.Hold(put, owner);
+        return new OwnerAction.Hold(put, owner);
     }
 
     private static long version(Lease expected, GridClient.WriteResult response) {
@@ -93,21 +85,12 @@ public final class ClusterLeases implements EntryLeases {
                 : Failures.expect(Result.Count.class, response).value();
     }
 
-    @Override
-    public CompletableFuture<List<Integer>> renew(String map, List<Lease> leases) {
-        return renew(
-                new MapAction.Touch(map, leases), leases.size(), leases.stream().mapToLong(Lease::nanos));
-    }
 
     @Override
     public CompletableFuture<List<Integer>> renewOwners(String map, List<Renewal> renewals) {
         int entries = renewals.stream().mapToInt(each -> each.entries().size()).sum();
-        return renew(
-                new OwnerAction.Renew(map, renewals), entries, renewals.stream().mapToLong(Renewal::nanos));
-    }
-
-    private CompletableFuture<List<Integer>> renew(Action action, int entries, LongStream leaseNanos) {
-        return client.renew(action, leaseNanos.reduce(timeoutNanos, Math::max))
+        long nanos = renewals.stream().mapToLong(Renewal::nanos).reduce(timeoutNanos, Math::max);
+        return client.renew(new OwnerAction.Renew(map, renewals), nanos)
                 .thenApply(response -> response.isUnknownName()
                         ? IntStream.range(0, entries).boxed().toList()
                         : Failures.expect(Result.Touched.class, response).missed());
