@@ -40,12 +40,6 @@ final class Level9Commands {
                 lines.addAll(DeliveryProbe.of(node));
                 Files.write(Path.of(command[1]), lines);
             }
-            case "replay" ->
-                Files.write(
-                        Path.of(command[2]),
-                        Replay.of(Path.of(command[1]), "node-1").hashes().entrySet().stream()
-                                .map(hash -> hash.getKey() + " " + hash.getValue())
-                                .toList());
             default -> Level10Commands.run(node, command);
         }
     }

@@ -135,8 +135,10 @@ public final class PlainNode {
                 .sessionTimeout(Duration.ofMillis(Integer.getInteger("plain.session.timeout", 3_600_000)))
                 .operationTimeout(Duration.ofMinutes(2));
         if (Release.running() != Release.FORMAT_1) {
-            config.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)))
-                    .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
+            config.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)));
+        }
+        if (Release.running().level() >= 2) {
+            config.replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
         }
         if (System.getProperty("plain.downtime.max") != null) {
             config.option("downtime.max", System.getProperty("plain.downtime.max") + "ms");
@@ -203,6 +205,19 @@ public final class PlainNode {
             case "content" -> {
                 Files.write(Path.of(command[1]), ClusterDump.of(node));
                 print("content " + command[1]);
+            }
+            case "replay" -> {
+                Path directory = Path.of(command[1]);
+                Files.write(
+                        Path.of(command[2]),
+                        Replay.of(directory, command.length > 3 ? command[3] : "node-1").hashes().entrySet().stream()
+                                .map(hash -> hash.getKey() + " " + hash.getValue())
+                                .toList());
+                print("replay " + directory);
+            }
+            case "stock-elements" -> {
+                ElementsFixture.write(node, command[1]);
+                print("stock-elements " + command[1]);
             }
             case "checkpoint" -> print("checkpoint " + figure("applied.checkpointIndex"));
             case "applied" -> print("applied " + figure("applied.index") + " commit " + figure("log.commitIndex"));

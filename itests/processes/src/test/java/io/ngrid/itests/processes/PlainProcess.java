@@ -189,8 +189,8 @@ final class PlainProcess {
     /** Probes the fixtures of a release, which consumes them. Writes the lines to a file and returns them. */
     List<String> probe(Release release, Path file) throws IOException {
         String command = switch (release) {
-            case FORMAT_1, LEVEL_5 -> "probe";
-            case LEVEL_9 -> "probe-options";
+            case FORMAT_1, LEVEL_1, LEVEL_2, LEVEL_3, LEVEL_4, LEVEL_5, LEVEL_6, LEVEL_7 -> "probe";
+            case LEVEL_8, LEVEL_9 -> "probe-options";
             case LEVEL_10 -> "probe-messaging";
             case LEVEL_11 -> "probe-gateway";
             case LEVEL_12 -> "probe-coordination";

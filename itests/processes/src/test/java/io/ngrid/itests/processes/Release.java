@@ -20,8 +20,17 @@ enum Release {
     CURRENT("", FeatureLevel.LATEST),
     /** Commit d84c0a2, the oldest release whose files and messages are still supported. */
     FORMAT_1("format-1-d84c0a2", 0),
+    LEVEL_1("level-1-4bd06e3f", 1),
+    LEVEL_2("level-2-2248a832", 2),
+    LEVEL_3("level-3-bf6ed663", 3),
+    LEVEL_4("level-4-d7078060", 4),
     /** Commit ea0598a1, the first with deliveries, backups and exports. */
     LEVEL_5("level-5-ea0598a1", 5),
+    /** Release 1.0.0, commit b89b2f20. */
+    LEVEL_6("level-6-b89b2f20", 6),
+    LEVEL_7("level-7-00274644", 7),
+    /** Release 1.2.0, commit 86677a2c. */
+    LEVEL_8("level-8-86677a2c", 8),
     /** Release 1.4.0, commit 219de299. */
     LEVEL_9("level-9-219de299", 9),
     /** Release 1.5.0, commit 8116bad9. */

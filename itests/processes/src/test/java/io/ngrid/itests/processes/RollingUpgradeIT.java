@@ -49,7 +49,8 @@ class RollingUpgradeIT {
     }
 
     static Set<Release> earlierReleases() {
-        return EnumSet.complementOf(EnumSet.of(Release.CURRENT, Release.LAST, Release.LEVEL_13));
+        return EnumSet.of(
+                Release.FORMAT_1, Release.LEVEL_5, Release.LEVEL_9, Release.LEVEL_10, Release.LEVEL_11, Release.LEVEL_12);
     }
 
     private void upgradeAndRollBack(Release old) throws IOException {

@@ -42,6 +42,44 @@ class WriteFixtures {
     }
 
     @Test
+    void level6() throws IOException {
+        writeWithRestore(Release.LEVEL_6);
+    }
+
+    @Test
+    void level7() throws IOException {
+        writeWithRestore(Release.LEVEL_7);
+    }
+
+    /** The log tail also has an online restore, and the downtime of a restart. */
+    private void writeWithRestore(Release release) throws IOException {
+        started(one, release).query("stock loaded");
+        Path loaded = one.checkpoint(1);
+        one.node(1).stop();
+        Cleanup.delete(one.directory().resolve("node-1"));
+
+        PlainProcess node = started(one, release);
+        for (String prefix : DeliveryFixture.PREFIXES) {
+            node.query("stock " + prefix);
+            if (release.level() >= 7) {
+                node.query("stock-elements " + prefix);
+            }
+            if (prefix.equals(DeliveryFixture.CHECKPOINT)) {
+                one.checkpoint(1);
+            }
+        }
+        node.query("restore " + loaded);
+        node.kill();
+        started(one, release);
+        finish(one, release);
+    }
+
+    @Test
+    void level8() throws IOException {
+        writeWithTransfer(Release.LEVEL_8);
+    }
+
+    @Test
     void level9() throws IOException {
         writeWithTransfer(Release.LEVEL_9);
     }
@@ -126,12 +164,14 @@ class WriteFixtures {
             node.query("stock-occurrence " + DeliveryFixture.CHECKPOINT);
         }
         stock(node, release, DeliveryFixture.CHECKPOINT);
-        node.query("stock-shared checkpoint-shared");
+        if (release.level() >= 9) {
+            node.query("stock-shared checkpoint-shared");
+        }
         two.checkpoint(1);
         try (Stream<Path> files = Files.walk(two.directory().resolve("node-1"))) {
-            assertThat(files)
+            assertThat(files.anyMatch(file -> file.toString().endsWith(".body")))
                     .as("shared bodies")
-                    .anyMatch(file -> file.toString().endsWith(".body"));
+                    .isEqualTo(release.level() >= 9);
         }
         stock(node, release, DeliveryFixture.TAIL);
         if (limits) {
@@ -155,17 +195,21 @@ class WriteFixtures {
         if (messaging) {
             two.node(1).query("outlast-temporary " + DeliveryFixture.TAIL);
         }
-        String last = hashOfWholeLog(two);
+        finish(two, release);
+    }
 
-        Path copy = killAndPack(two, release);
-        Path export = two.directory().resolve("export");
-        record(two, release, export);
+    private static void finish(PlainCluster cluster, Release release) throws IOException {
+        String last = hashOfWholeLog(cluster);
+
+        Path copy = killAndPack(cluster, release);
+        Path export = cluster.directory().resolve("export");
+        record(cluster, release, export);
         try (OutputStream out =
                 new GZIPOutputStream(Files.newOutputStream(release.sources().resolve("export.jsonl.gz")))) {
             Files.copy(export, out);
         }
         Path hashes = release.sources().resolve("killed/hashes.txt");
-        two.node(1).query("replay " + copy + " " + hashes);
+        cluster.node(1).query("replay " + copy + " " + hashes);
         assertThat(Files.readAllLines(hashes))
                 .as("the hash of the running node")
                 .contains(last);

@@ -32,17 +32,25 @@ class WriteFormat1 {
     @RegisterExtension
     final PlainCluster three = PlainCluster.of(3, "election.timeout=2000", "session.timeout=20000");
 
+    /** The release that {@link #killed} and {@link #cluster} run. */
+    private final Release release = Release.valueOf(System.getProperty("ngrid.fixtures.release", "FORMAT_1"));
+
     /** One node, killed under load, so that its log continues after the checkpoint. */
     @Test
     void killed() throws IOException {
+        one.set("upgrade.settle=0");
         started(one).write("first");
         awaitCheckpoint(one);
         one.node(1).kill();
         started(one).write("second");
         awaitCheckpoint(one);
         one.node(1).stop();
+
         PlainProcess node = started(one);
         node.write("third");
+        if (release.level() == 4) {
+            node.query("stock " + DeliveryFixture.TAIL);
+        }
         List<String> hashes = new ArrayList<>(List.of(node.query("hash")));
         node.send("produce " + one.path("offered") + " 4 1000000 0 0");
         node.send("put " + one.path("put"));
@@ -50,13 +58,79 @@ class WriteFormat1 {
         hashes.add(node.query("hash"));
         node.kill();
 
-        Path target = Files.createDirectories(TARGET.resolve("killed"));
+        Path target = Files.createDirectories(release.sources().resolve("killed"));
         PackedDirectory.pack(one.directory().resolve("node-1"), target.resolve("node-1.zip"));
         Files.write(target.resolve("hashes.txt"), hashes);
         List<String> content = started(one).content(target.resolve("content.txt"));
         assertHas(content, one.ledger("offered").elements("ok"));
         assertHas(content, Wares.first());
         assertHas(content, Wares.later());
+        if (release.level() >= 2) {
+            Path backup = one.checkpoint(1);
+            PackedDirectory.pack(backup, release.sources().resolve("backup.zip"));
+            one.node(1).query("export " + backup + " " + one.path("export"));
+            try (var out = new java.util.zip.GZIPOutputStream(
+                    Files.newOutputStream(release.sources().resolve("export.jsonl.gz")))) {
+                Files.copy(one.directory().resolve("export"), out);
+            }
+        }
+    }
+
+    /** Three killed nodes. The first lacks acknowledged writes, and only the third has the last entry, which is not committed. */
+    @Test
+    void cluster() throws IOException {
+        three.set("election.timeout=20000");
+        three.set("session.timeout=3600000");
+        three.set("upgrade.settle=0");
+        three.startAll(release);
+        if (release != Release.FORMAT_1) {
+            three.awaitLevel(release.level());
+        }
+        PlainProcess leader = three.awaitLeader(3);
+        PlainProcess follower = three.node(2);
+        offer(three.node(1), "first");
+        if (release != Release.FORMAT_1) {
+            follower.query("stock " + DeliveryFixture.CHECKPOINT);
+        }
+        awaitCheckpoint(three);
+        offer(leader, "second");
+        three.awaitEqualHashes();
+        three.node(1).kill();
+        three.forget(three.node(1));
+
+        follower.write("third");
+        if (release != Release.FORMAT_1) {
+            follower.query("stock-options " + DeliveryFixture.TAIL);
+        }
+        offer(follower, "third");
+        follower.send("put " + three.path("put"));
+        await().atMost(LONG).until(() -> three.ledger("put").elements("ok").size() > 10);
+        follower.query("finish");
+        Path target = Files.createDirectories(release.sources().resolve("cluster"));
+        List<String> acknowledged = three.ledger("first", "second", "third").elements("ok");
+        Files.write(target.resolve("acknowledged.txt"), acknowledged);
+        assertHas(leader.content(target.resolve("content.txt")), acknowledged);
+        Files.write(target.resolve("hashes.txt"), List.of(three.awaitEqualHashes()));
+
+        Signal.STOP.send(follower.pid());
+        leader.send("put " + three.path("unacknowledged"));
+        // The status does not show when the entry is on the disk. The tests check that it is.
+        await().pollDelay(Duration.ofSeconds(3)).atMost(LONG).until(() -> true);
+        leader.kill();
+        follower.kill();
+        assertThat(three.ledger("unacknowledged").lines()).isEmpty();
+        for (int number = 1; number <= 3; number++) {
+            String node = "node-" + number;
+            PackedDirectory.pack(three.directory().resolve(node), target.resolve(node + ".zip"));
+            Replay replay = Replay.of(three.directory().resolve(node), node);
+            System.out.println(node + " checkpoint=" + replay.checkpoint().appliedIndex() + " last="
+                    + replay.last().appliedIndex());
+        }
+    }
+
+    private void offer(PlainProcess node, String ledger) {
+        node.send("produce " + three.path(ledger) + " 1 30 0 0");
+        await().atMost(LONG).until(() -> three.ledger(ledger).elements("ok").size() == 30);
     }
 
     /** Three nodes, closed one after another. One session has ended, and another retains old results. */
@@ -94,14 +168,21 @@ class WriteFormat1 {
         assertThat(last.ended()).as("ended sessions").isNotEmpty();
     }
 
-    private static PlainProcess started(PlainCluster cluster) {
-        cluster.start(1, Release.FORMAT_1);
+    private PlainProcess started(PlainCluster cluster) {
+        cluster.start(1, release);
+        if (release != Release.FORMAT_1) {
+            cluster.awaitLevel(release.level());
+        }
         return cluster.awaitLeader(LONG);
     }
 
     /** Waits until every node has a checkpoint that covers all applied entries. */
-    private static void awaitCheckpoint(PlainCluster cluster) {
+    private void awaitCheckpoint(PlainCluster cluster) throws IOException {
         for (PlainProcess node : cluster.nodes()) {
+            if (release.level() >= 2) {
+                cluster.checkpoint(cluster.number(node));
+                continue;
+            }
             long applied = appliedBy(node);
             await().atMost(LONG).until(() -> Long.parseLong(node.query("checkpoint")) >= applied);
         }
