@@ -31,8 +31,8 @@ class SuitesTest {
     private static final Pattern TEST_ANNOTATION =
             Pattern.compile("(?m)^ *@([\\w.]*\\.)?(\\w*Test|TestFactory|TestTemplate|Property|Example)\\b");
 
-    /** These write the fixtures of a release on request, and assert nothing about this build. */
-    private static final String WRITERS = "WriteFixtures|WriteFormat1";
+    /** It writes the fixtures of a release on request, and asserts nothing about this build. */
+    private static final String WRITERS = "WriteFixtures";
 
     /** MutationCaseTest and NGridExtensionTest run these nested classes themselves. */
     private static final String FIXTURES = "itests/testkit: Sample|bundles/libraries/testing: (Parallel|Shared)";

@@ -38,7 +38,7 @@ public final class Bench {
                            (3 of 400 with --quick). Needs Linux
               everyday     JMS one message at a time, compared with ActiveMQ and Artemis, and the latency to an idle worker
                            and a map listener, in 9 rounds of 500 ms (3 of 250 with --quick). Needs Linux
-              shaped       overload clusters on ports of 10, 100 and 1000 Mbit/s, and compare them with release 1.9.0 and
+              shaped       overload clusters on ports of 10, 100 and 1000 Mbit/s, and compare them with release 1.11.0 and
                            etcd. Takes about nine minutes; --quick only tests the set-up. Needs Linux and iproute2
               cold-start   measure latency and throughput in the first 30 s of one node and of three (3 s with --quick)
               scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the

@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The packaged JMS client libraries. Each application runs in its own process, with nothing from the class path of the test.
  *
  * <p>A library must bring no dependency other than the JMS API and SLF4J, and have no name in common with Qpid JMS or Netty. It must work
- * alone, beside them, and with a 1.5.0 node.
+ * alone, beside them, and with a node of the last release.
  */
 class ClientLibraryIT {
-    private static final String OLDEST_RELEASE = "../processes/src/test/resources/level-10-8116bad9/jars";
+    private static final String LAST_RELEASE = "../processes/src/test/resources/level-14-b15f1c1af/jars";
 
     @TempDir
     Path directory;
@@ -106,6 +106,14 @@ class ClientLibraryIT {
 
     @Test
     @Tag("jms")
+    void theLibraryOfTheLastReleaseWorksWithThisBuild() throws Exception {
+        try (Endpoints cluster = new Endpoints(directory)) {
+            run(ClientLibrary.JAKARTA, List.of(ClientLibrary.LAST_RELEASE), Map.of(), String.join(",", cluster.addresses()));
+        }
+    }
+
+    @Test
+    @Tag("jms")
     void worksWithTlsBesideStockQpidJmsAndAnOlderNetty() throws Exception {
         ServerCertificate certificate = ServerCertificate.create(directory.resolve("tls"));
         try (Endpoints cluster = new Endpoints(directory, certificate)) {
@@ -120,8 +128,8 @@ class ClientLibraryIT {
     /** The old node keeps the cluster at its feature level, as during an upgrade. */
     @Test
     @Tag("jms")
-    void worksWithBothNodesOfAClusterThatHasOneOfTheOldestSupportedRelease() throws Exception {
-        List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(OLDEST_RELEASE));
+    void worksWithBothNodesOfAClusterThatHasOneOfTheLastRelease() throws Exception {
+        List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(LAST_RELEASE));
         ClientLibrary.testClassPath().stream()
                 .filter(entry -> !entry.getFileName().toString().matches("ngrid-(?!testkit|amqp-clients).*"))
                 .forEach(release::add);
@@ -130,7 +138,7 @@ class ClientLibraryIT {
                 Program current = node(1, ClientLibrary.testClassPath(), ports)) {
             for (Program node : List.of(old, current)) {
                 node.awaitWhileRunning().until(() -> node.query("state").matches("LEADER|FOLLOWER"));
-                node.awaitWhileRunning().until(() -> node.query("level").equals("10"));
+                node.awaitWhileRunning().until(() -> node.query("level").equals("14"));
             }
             for (ClientLibrary library : ClientLibrary.values()) {
                 run(library, List.of(), Map.of(), "amqp://127.0.0.1:" + ports[2]);
@@ -153,7 +161,7 @@ class ClientLibraryIT {
         return new Program(id, command, Map.of());
     }
 
-    /** @param others stock Qpid JMS with its libraries, or nothing. They come first, so they win every conflict. */
+    /** @param others further jars, such as stock Qpid JMS with its libraries. They come first, so they win every conflict. */
     private void run(ClientLibrary library, List<Path> others, Map<String, String> environment, String address)
             throws Exception {
         Path classes = compile(library);
@@ -163,7 +171,7 @@ class ClientLibraryIT {
         String queue = classes.getFileName().toString();
         List<String> command = Program.java(
                 classPath, ClientApplication.class.getName(), address, Endpoints.USER, Endpoints.PASSWORD, queue);
-        if (!others.isEmpty()) {
+        if (others.contains(library.stockClient())) {
             command.add("org.apache.qpid.jms.JmsConnectionFactory");
         }
         try (Program application = new Program("application", command, environment)) {

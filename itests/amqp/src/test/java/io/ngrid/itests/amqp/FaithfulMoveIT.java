@@ -198,9 +198,9 @@ class FaithfulMoveIT {
 
     @ParameterizedTest
     @CsvSource({
-        "activemq, 1.6.0, own", "activemq, 1.6.0, amqp", "activemq, amqp, own", "activemq, own, amqp",
+        "activemq, released, own", "activemq, released, amqp", "activemq, amqp, own", "activemq, own, amqp",
                 "activemq, own, own",
-        "artemis, 1.6.0, own", "artemis, 1.6.0, amqp", "artemis, amqp, own", "artemis, own, amqp", "artemis, own, own"
+        "artemis, released, own", "artemis, released, amqp", "artemis, amqp, own", "artemis, own, amqp", "artemis, own, own"
     })
     void anyFormResumesAnInterruptedRun(String name, String first, String second) throws Exception {
         assertThat(interruptAndResume(brokers.get(name), first, second)).contains(", done\n");
@@ -227,7 +227,7 @@ class FaithfulMoveIT {
     /** Returns the output of the second run. */
     private String interruptAndResume(OldBroker broker, String first, String second) throws Exception {
         Map<String, Mover> forms = Map.of(
-                "own", own(broker), "amqp", amqp(broker), "1.6.0", amqp(broker).released());
+                "own", own(broker), "amqp", amqp(broker), "released", amqp(broker).released());
         Samples.send(broker.factory(), queue, "headers", "object-decimal");
         for (String ids : List.of("DEFAULT", "UUID", "UUID_STRING")) {
             String address = "amqp://127.0.0.1:" + broker.amqpPort() + "?jms.messageIDPolicy.messageIDType=" + ids;
@@ -247,26 +247,6 @@ class FaithfulMoveIT {
         assertThat(output).contains("moved 8 messages");
         assertThat(copies(queue)).containsExactlyElementsOf(copies).hasSize(8);
         return output;
-    }
-
-    @ParameterizedTest
-    @CsvSource({"activemq, object-decimal", "artemis, bytes-repetitive"})
-    void keepsAnOriginalWhoseCopyTheReleasedCommandHasDamaged(String name, String sample) throws Exception {
-        OldBroker broker = brokers.get(name);
-        Samples.send(broker.compressing(), queue, sample);
-        List<String> originals = Samples.describe(broker.factory(), queue);
-        killBetweenTheCommits(amqp(broker).released());
-
-        // The second attempt reads the record that the first has rewritten.
-        assertThat(own(broker).run(1, queue, queue))
-                .contains("1.6.0 cannot be resumed", "ngrid:queue-purge ngrid.backlog");
-        assertThat(broker.sizes().of(queue)).isOne();
-
-        purge(queue);
-        purge("ngrid.backlog");
-        killBetweenTheCommits(own(broker));
-        own(broker).run(0, queue, "--resume");
-        assertThat(copies(queue)).isEqualTo(originals);
     }
 
     @ParameterizedTest
@@ -313,33 +293,6 @@ class FaithfulMoveIT {
             own(broker).to(server.port()).run(0, queue);
         }
         assertThat(copies(queue)).hasSize(1);
-    }
-
-    @Test
-    void usesAServerThatCannotCheckTargetsOnlyOnRequest() throws Exception {
-        OldBroker broker = brokers.get(ACTIVEMQ);
-        Samples.send(broker.factory(), queue, "headers-unicode");
-        List<String> originals = Samples.describe(broker.factory(), queue);
-        List<Path> release =
-                new ArrayList<>(ClientLibrary.jarsIn("../processes/src/test/resources/level-11-5224576e/jars"));
-        release.addAll(ClientLibrary.testClassPath());
-        int[] ports = Ports.free(2);
-        List<String> command = Program.java(
-                release,
-                NodeProcess.class.getName(),
-                "node-1",
-                String.valueOf(ports[0]),
-                "127.0.0.1:" + ports[0],
-                directory.resolve("released").toString(),
-                String.valueOf(ports[1]));
-        try (Program node = new Program("node", command, Map.of())) {
-            node.awaitWhileRunning().until(() -> node.query("level").equals("11"));
-
-            assertThat(own(broker).to(ports[1]).run(1, queue)).contains("1.6.0 or older", "--trust-targets");
-            assertThat(broker.sizes().of(queue)).isOne();
-            own(broker).to(ports[1]).run(0, queue, "--trust-targets");
-            assertThat(Samples.describe(ngrid(ports[1]), queue)).isEqualTo(originals);
-        }
     }
 
     @Test

@@ -19,9 +19,9 @@ record Mover(List<Path> classPath, List<String> broker, int ngridPort) {
         this(List.of(ClientLibrary.moveBacklogJar()), broker, ngridPort);
     }
 
-    /** The command of release 1.6.0: its package {@code backlog} from commit 5224576e, on the current client library. */
+    /** The command of the last release. */
     Mover released() {
-        List<Path> jars = new ArrayList<>(List.of(Path.of("src/test/resources/move-backlog-1.6.0.jar")));
+        List<Path> jars = new ArrayList<>(List.of(ClientLibrary.LAST_RELEASE));
         jars.addAll(classPath);
         return new Mover(jars, broker, ngridPort);
     }

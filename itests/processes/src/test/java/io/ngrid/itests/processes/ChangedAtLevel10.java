@@ -21,18 +21,16 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Calls whose results differ from feature level 10 on. {@link Release#LEVEL_9} leaves them in the log after its checkpoint, so a replay
- * reaches its hashes only if they still have their old results at level 9. {@link Release#LEVEL_10} does the same with the new
- * results. The assertions state both.
+ * Calls whose results differ from feature level 10 on. The fixtures from level 8 on have them in the log after their checkpoint, so a replay
+ * reaches the recorded hashes only if the calls still have the results of their level.
  */
 final class ChangedAtLevel10 {
     /** Less than the 5 s for which nothing expires after a new leader's first entry [Q8]. */
     private static final Duration DEADLINE = Duration.ofSeconds(4);
 
+    private static final List<String> ORDER_AFTER_RETURN = List.of("first", "second", "third");
+
     private final NGridNode node;
-    private final boolean changed = Release.running().level() >= Release.LEVEL_10.level();
-    private final List<String> orderAfterReturn =
-            changed ? List.of("first", "second", "third") : List.of("second", "first", "third");
 
     ChangedAtLevel10(NGridNode node) {
         this.node = node;
@@ -48,9 +46,9 @@ final class ChangedAtLevel10 {
         // The hash shows the order of a key only once its elements are taken.
         DistributedQueue<String> polled = node.queue(prefix + "-polled", Codecs.string());
         returnDeadLetter(polled, sequence -> polled.redrive(1));
-        assertThat(List.of(polled.remove(), polled.remove(), polled.remove())).isEqualTo(orderAfterReturn);
+        assertThat(List.of(polled.remove(), polled.remove(), polled.remove())).isEqualTo(ORDER_AFTER_RETURN);
         returnDeadLetter(polled, sequence -> polled.admin().retry(sequence));
-        assertThat(List.of(polled.remove(), polled.remove(), polled.remove())).isEqualTo(orderAfterReturn);
+        assertThat(List.of(polled.remove(), polled.remove(), polled.remove())).isEqualTo(ORDER_AFTER_RETURN);
         recreate(prefix + "-recreated");
     }
 
@@ -73,7 +71,7 @@ final class ChangedAtLevel10 {
             queue.offer(padded("without a key"), OfferOptions.NONE);
             if (delivery != null && first.equals("in-flight")) {
                 delivery.ack();
-                assertThat(queue.peek()).isEqualTo(padded(changed ? "may find none ready" : "blocked"));
+                assertThat(queue.peek()).isEqualTo(padded("may find none ready"));
             }
         }
     }
@@ -88,7 +86,7 @@ final class ChangedAtLevel10 {
         queue.offer("third", key("a"));
         receive(queue).reject("rejected by mistake");
         requeue.accept(sequence);
-        assertThat(queue.peek()).isEqualTo(orderAfterReturn.get(0));
+        assertThat(queue.peek()).isEqualTo(ORDER_AFTER_RETURN.get(0));
     }
 
     private void recreate(String name) {
@@ -100,9 +98,9 @@ final class ChangedAtLevel10 {
         DistributedQueue<String> queue = node.queue(name, Codecs.string());
         assertThat(queue.offer("cancelled by the old sequence", OfferOptions.NONE)
                         .sequence())
-                .isEqualTo(changed ? old + 1 : old);
+                .isEqualTo(old + 1);
         queue.add("ready");
-        assertThat(queue.cancel(old)).isEqualTo(!changed);
+        assertThat(queue.cancel(old)).isFalse();
     }
 
     /** Starts a delay, a retry wait, a lease and both kinds of TTL. */

@@ -40,6 +40,7 @@ final class ClientLoad {
     private final PlainCluster cluster;
     private final List<Run> runs = new ArrayList<>();
     private final Set<PlainProcess> stopped = new HashSet<>();
+    private final List<Ledger.Line> offeredBefore = new ArrayList<>();
     private boolean jobs;
 
     ClientLoad(PlainCluster cluster) {
@@ -49,6 +50,11 @@ final class ClientLoad {
     /** Adds a {@link DeliveryLoad} on each node. Call it before {@link #start}. */
     void addJobs() {
         jobs = true;
+    }
+
+    /** Names the elements that the queue holds before the load starts. They must not be lost either. */
+    void addOffered(List<String> elements) {
+        elements.forEach(element -> offeredBefore.add(new Ledger.Line(0, "ok", element)));
     }
 
     /** Starts the load on a node. Call it once after each start of the node. */
@@ -117,7 +123,8 @@ final class ClientLoad {
      * {@code left} is the {@link ClusterDump} that remains in the cluster.
      */
     Comparison assertConsistent(List<String> left) {
-        Ledger offered = cluster.ledger(runs.stream().map(Run::offered).toArray(String[]::new));
+        Ledger produced = cluster.ledger(runs.stream().map(Run::offered).toArray(String[]::new));
+        Ledger offered = new Ledger(Stream.concat(offeredBefore.stream(), produced.lines().stream()).toList());
         List<Ledger.Line> taken = new ArrayList<>();
         for (Run run : runs) {
             Ledger one = cluster.ledger(run.taken());

@@ -60,6 +60,22 @@ final class ClusterDump {
         return content.stream().dropWhile(line -> !line.startsWith("map ")).toList();
     }
 
+    /** The names of the queues. */
+    static List<String> queues(List<String> content) {
+        return content.stream()
+                .filter(line -> line.startsWith("queue "))
+                .map(line -> line.split(" ", 3)[1])
+                .toList();
+    }
+
+    /** The lines of the queues without their sizes and counters. Omits dead-letter queues, which are listed only if they have elements. */
+    static List<String> queueSettings(List<String> content) {
+        return content.stream()
+                .filter(line -> line.startsWith("queue ") && !line.contains(".dlq "))
+                .map(line -> line.substring(0, line.indexOf(" size=")))
+                .toList();
+    }
+
     /** The {@link #text} of each ready element of a queue; empty if the content has no such queue. */
     static List<String> elements(List<String> content, String queue) {
         return content.stream()
@@ -72,11 +88,11 @@ final class ClusterDump {
 
     /** The published status may be a second old, so this waits for a newer one. */
     private static void awaitAllApplied(NGridNode node) {
-        long before = StatusFields.of(node).number("activity.uptimeMillis");
+        long before = ((NodeView) node).status().activity().uptimeMillis();
         await().atMost(Timeouts.HANG).pollInterval(Duration.ofMillis(10)).until(() -> {
-            StatusFields figures = StatusFields.of(node);
-            return figures.number("activity.uptimeMillis") > before
-                    && figures.number("applied.index") == figures.number("log.lastIndex");
+            NodeStatus status = ((NodeView) node).status();
+            return status.activity().uptimeMillis() > before
+                    && status.applied().index() == status.log().lastIndex();
         });
     }
 
@@ -184,8 +200,8 @@ final class ClusterDump {
             return "Map" + entries;
         } else if (object instanceof Optional<?> optional) {
             return "Optional" + joined(optional.stream());
-        } else if (object.getClass().getName().equals("io.ngrid.api.AmqpMessage")) { // older releases lack the class
-            return MessagingProbe.text(object);
+        } else if (object instanceof AmqpMessage message) {
+            return MessagingProbe.text(message);
         } else if (object.getClass().getName().startsWith("java.")) {
             return object.getClass().getSimpleName() + " " + object;
         }

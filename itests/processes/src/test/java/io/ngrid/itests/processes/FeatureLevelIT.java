@@ -3,6 +3,7 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.PlainCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An old release rejoins after the cluster has raised its feature level. */
+/** The last release rejoins after the cluster has raised its feature level. */
 @Tag("upgrade")
 class FeatureLevelIT {
     private static final int OLD = 2;
@@ -22,26 +23,21 @@ class FeatureLevelIT {
 
     @Test
     void oldReleaseIsRejectedWithoutDamageAfterLevelIsRaised() throws IOException {
+        assumeTrue(Release.LAST.hasLowerLevel());
         cluster.unpack(Release.FORMAT_1, "closed");
         cluster.startAll();
-        await().atMost(LONG).until(cluster::hasRaisedLevel);
-        PlainProcess leader = cluster.awaitLeader(LONG);
-        List<String> stored = leader.content(cluster.directory().resolve("stored"));
-        assertThat(stored).isEqualTo(Files.readAllLines(Release.FORMAT_1.fixture("closed/content.txt")));
-        leader.write("third");
-        assertThat(ClusterDump.maps(leader.content(cluster.directory().resolve("later"))))
-                .as("each key is found again")
-                .isEqualTo(ClusterDump.maps(stored));
+        cluster.awaitLevel(Release.CURRENT.level());
+        cluster.awaitLeader(LONG).query("repeat-writes");
         cluster.awaitEqualHashes();
 
         cluster.node(OLD).stop();
         Path data = cluster.directory().resolve("node-" + OLD);
-        cluster.assertRefusesDirectory(OLD, Release.FORMAT_1);
+        cluster.assertRefusesDirectory(OLD, Release.LAST);
 
         Path aside = Files.move(data, cluster.directory().resolve("aside"));
         cluster.unpack(Release.FORMAT_1, "closed", OLD, data); // as if its old directory had been restored too
-        PlainProcess oldNode = cluster.start(OLD, Release.FORMAT_1);
-        String message = "supports at most 0: upgrade node-2";
+        PlainProcess oldNode = cluster.start(OLD, Release.LAST);
+        String message = "supports at most " + Release.LAST.level() + ": upgrade node-2";
         await().atMost(LONG).until(() -> cluster.logged(1, message) > 0 && cluster.logged(3, message) > 0);
         assertThat(oldNode.state().leader()).isEqualTo("-");
         oldNode.stop();
@@ -50,7 +46,7 @@ class FeatureLevelIT {
 
         cluster.start(OLD);
         cluster.awaitLeader(LONG);
-        cluster.node(OLD).write("third");
+        cluster.node(OLD).query("repeat-writes");
         cluster.awaitEqualHashes();
     }
 }

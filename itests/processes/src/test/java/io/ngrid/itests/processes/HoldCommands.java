@@ -16,7 +16,7 @@ import java.util.Map;
  * <pre>
  * hold-entry KEY    holds an entry, and prints "hold-entry VERSION"
  * entry-held KEY    prints "entry-held VERSION", or "entry-held lost"
- * entry-holder KEY  prints "entry-holder NODE", or "entry-holder none"; not in an old release
+ * entry-holder KEY  prints "entry-holder NODE", or "entry-holder none"
  * </pre>
  */
 final class HoldCommands {

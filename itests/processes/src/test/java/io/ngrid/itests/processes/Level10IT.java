@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 class Level10IT extends ReleasedDataCases {
     Level10IT() {
         super(LEVEL_10);
-        one.set("downtime.max=0"); // otherwise the age of the fixtures would end their delays and TTLs
     }
 
     /** The release has let the probe's publication for the east into a subscription that selects the south. */
@@ -40,13 +39,5 @@ class Level10IT extends ReleasedDataCases {
                 .noneMatch(Names::isTemporary);
         assertThat(replay.hashes()).hasSameSizeAs(Files.readAllLines(LEVEL_10.fixture("killed/hashes.txt")));
         assertTimers(replay.last());
-    }
-
-    @Test
-    @Tag("upgrade")
-    void exportImports() throws IOException {
-        importCompressedExport();
-
-        assertLoadedOnline();
     }
 }

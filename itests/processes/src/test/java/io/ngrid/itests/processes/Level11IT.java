@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class Level11IT extends ReleasedDataCases {
     Level11IT() {
         super(LEVEL_11);
-        one.set("downtime.max=0"); // otherwise the age of the fixtures would end their delays and TTLs
     }
 
     /** The release has recorded its hash after every entry, so this also detects a deadline that takes effect at another entry. */
@@ -31,13 +30,5 @@ class Level11IT extends ReleasedDataCases {
                 .noneMatch(Names::isTemporary);
         assertThat(replay.hashes()).hasSameSizeAs(Files.readAllLines(LEVEL_11.fixture("killed/hashes.txt")));
         assertTimers(replay.last());
-    }
-
-    @Test
-    @Tag("upgrade")
-    void exportImports() throws IOException {
-        importCompressedExport();
-
-        assertLoadedOnline();
     }
 }

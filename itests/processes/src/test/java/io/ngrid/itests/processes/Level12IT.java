@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class Level12IT extends ReleasedDataCases {
     Level12IT() {
         super(LEVEL_12);
-        one.set("downtime.max=0"); // otherwise the age of the fixtures would end their delays and TTLs
     }
 
     /** The release has recorded its hash after every entry, so this also detects a deadline that takes effect at another entry. */
@@ -37,14 +36,6 @@ class Level12IT extends ReleasedDataCases {
         assertThat(waiters(replay.last(), "tail-awaited")).containsExactly("node-1");
         assertThat(waiters(replay.last(), "tail-passed")).isEmpty();
         assertTimers(replay.last());
-    }
-
-    @Test
-    @Tag("upgrade")
-    void exportImports() throws IOException {
-        importCompressedExport();
-
-        assertLoadedOnline();
     }
 
     /** Held entries end with their lease, because their owner was killed. */

@@ -3,6 +3,7 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.DeclarationFixture.CHANGED_CAPACITY;
 import static io.ngrid.itests.processes.DeclarationFixture.CHANGED_TTL;
 import static io.ngrid.itests.processes.DeclarationFixture.DECLARED_TTL;
+import static io.ngrid.itests.processes.Release.CURRENT;
 import static io.ngrid.itests.processes.Release.LEVEL_14;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,12 +15,39 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** This build reads the data directories, the backups and the export of release 1.11.0, and serves its messages to a JMS client. */
 class Level14IT extends OwnedAndDamagedDataCases {
     Level14IT() {
         super(LEVEL_14);
+    }
+
+    /** The gate opens the same directory, and checks the same data after it has raised the level. */
+    @Test
+    @Tag("upgrade")
+    void directoryKeepsAllDataAtItsLevel() throws IOException {
+        one.unpack(release, "killed");
+
+        start(CURRENT);
+
+        one.awaitLevel(release.level());
+        assertAllData();
+    }
+
+    @Test
+    @Tag("upgrade")
+    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
+        one.unpack(release, "killed");
+        start(CURRENT);
+        assertThat(content()).isEqualTo(recorded("content.txt"));
+        one.checkpoint(1);
+        one.node(1).stop();
+
+        start(release);
+
+        assertAllData(recorded("probe.txt"));
     }
 
     @Test

@@ -32,6 +32,7 @@ class Level5IT extends ReleasedDataCases {
     }
 
     /** An export of this release has no delivery state, so every element arrives ready. */
+    @Override
     @Test
     @Tag("upgrade")
     void exportImports() throws IOException {

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 class Level9IT extends ReleasedDataCases {
     Level9IT() {
         super(LEVEL_9);
-        one.set("downtime.max=0"); // otherwise the age of the fixtures would end their delays and TTLs
     }
 
     /** The release has recorded its hash after every entry, so this also detects a deadline that takes effect at another entry. */
@@ -28,13 +27,5 @@ class Level9IT extends ReleasedDataCases {
                 .contains("tail-keyed", "changed-drop-bytes-retrying", "changed-transfer", "changed-restart");
         assertThat(replay.hashes()).hasSameSizeAs(Files.readAllLines(LEVEL_9.fixture("killed/hashes.txt")));
         assertTimers(replay.last());
-    }
-
-    @Test
-    @Tag("upgrade")
-    void exportImports() throws IOException {
-        importCompressedExport();
-
-        assertLoadedOnline();
     }
 }

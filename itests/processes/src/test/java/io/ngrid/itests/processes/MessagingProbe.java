@@ -44,8 +44,7 @@ final class MessagingProbe {
     }
 
     /** Not its fields, which a release may change. */
-    static String text(Object amqpMessage) {
-        AmqpMessage message = (AmqpMessage) amqpMessage;
+    static String text(AmqpMessage message) {
         return "AmqpMessage " + ClusterDump.text(AmqpMessage.codec().encode(message));
     }
 

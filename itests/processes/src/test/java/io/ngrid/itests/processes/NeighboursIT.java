@@ -44,7 +44,7 @@ class NeighboursIT {
         String classes = Elements.CLASSES.stream().map(Class::getName).collect(Collectors.joining(", "));
         karaf.edit("io.ngrid.queue-stored.cfg", Map.of("name", "stored", "codec", "kryo", "classes", classes));
         karaf.start();
-        writeWithOldRelease(data, port);
+        PackedDirectory.unpack(Release.LEVEL_5.fixture("kryo/node-1.zip"), data);
         Path watcher = activated("watcher", Watcher.class).writeTo(karafs.directory());
         Path features = writeFeatures();
         KarafNodes.awaitBoot(karaf);
@@ -108,19 +108,6 @@ class NeighboursIT {
         String classes = karafs.directory().resolve("reader.jar").toString();
         assertThat(KarafNodes.installedScript(karaf, "ngrid-export", "--classpath", classes, backup.toString()))
                 .contains("\"text\":\"" + TEXT + "\"");
-    }
-
-    private static void writeWithOldRelease(Path data, String port) throws IOException {
-        String output = KarafNodes.run(new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                Release.LEVEL_5.classPath(),
-                WriteKryoElements.class.getName(),
-                data.toString(),
-                port,
-                TEXT));
-        assertThat(output).doesNotContain("Exception");
     }
 
     private static TestBundle activated(String name, Class<?> activator) {

@@ -9,32 +9,33 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The versions that nodes show in a cluster of all releases. */
+/** The versions that nodes show in a new cluster of this build and the last release. */
 @Tag("upgrade")
 class NodeVersionsIT {
     @RegisterExtension
     final PlainCluster cluster = new PlainCluster();
 
     @Test
-    void showsPeerVersionOrUnknownOrDisconnected() throws IOException {
-        cluster.start(1, Release.FORMAT_1);
+    void showsPeerVersionOrDisconnected() throws IOException {
+        cluster.start(1, Release.LAST);
         PlainProcess middle = cluster.start(2, Release.CURRENT); // has an old peer with a lower and with a higher ID
-        cluster.start(3, Release.LEVEL_5);
+        cluster.start(3, Release.LAST);
         cluster.awaitLeader(LONG);
         String version = middle.query("versions").split(" ", -1)[0];
-        assertThat(version).matches("\\d+\\.\\d+\\.\\d+.*");
+        String last = cluster.node(3).query("versions").split(" ", -1)[0];
+        assertThat(version).isNotEqualTo(last).matches("\\d+\\.\\d+\\.\\d+.*");
         assertThat(cluster.logged(2, "started node=node-2 version=" + version)).isOne();
-        awaitVersions(middle, version + " node-1=unknown node-3=unknown");
+        awaitVersions(middle, version + " node-1=" + last + " node-3=" + last);
 
         cluster.node(1).stop();
-        awaitVersions(middle, version + " node-1= node-3=unknown");
+        awaitVersions(middle, version + " node-1= node-3=" + last);
 
         PlainProcess upgraded = cluster.start(1, Release.CURRENT);
-        awaitVersions(middle, version + " node-1=" + version + " node-3=unknown");
-        awaitVersions(upgraded, version + " node-2=" + version + " node-3=unknown");
+        awaitVersions(middle, version + " node-1=" + version + " node-3=" + last);
+        awaitVersions(upgraded, version + " node-2=" + version + " node-3=" + last);
 
         upgraded.stop();
-        awaitVersions(middle, version + " node-1= node-3=unknown");
+        awaitVersions(middle, version + " node-1= node-3=" + last);
     }
 
     private static void awaitVersions(PlainProcess node, String expected) {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 abstract class OwnedAndDamagedDataCases extends ReleasedDataCases {
     OwnedAndDamagedDataCases(Release release) {
         super(release);
-        one.set("downtime.max=0"); // otherwise the age of the fixtures would end their delays and TTLs
     }
 
     /** The release has recorded its hash after every entry, so this also detects a deadline that takes effect at another entry. */
@@ -82,14 +81,6 @@ abstract class OwnedAndDamagedDataCases extends ReleasedDataCases {
                         "deleted waiting=[]",
                         "repaired damaged=[] ready=[<repaired 1>, <repaired 3>, <repaired 4>, <repaired 5>]",
                         "repaired waiting=[]");
-    }
-
-    @Test
-    @Tag("upgrade")
-    void exportImports() throws IOException {
-        importCompressedExport();
-
-        assertLoadedOnline();
     }
 
     @Override

@@ -146,11 +146,19 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     }
 
     PlainProcess start(int number, Release release) {
+        return start(number, release, port(number), peers(number), List.of());
+    }
+
+    int port(int number) {
+        return ports[number - 1];
+    }
+
+    /** The setting {@code peers} of a node. */
+    String peers(int number) {
         int[] all = IntStream.rangeClosed(1, size).toArray();
-        String peers = Arrays.stream(configuredPeers.getOrDefault(number, all))
-                .mapToObj(other -> "127.0.0.1:" + ports[other - 1])
+        return Arrays.stream(configuredPeers.getOrDefault(number, all))
+                .mapToObj(other -> "127.0.0.1:" + port(other))
                 .collect(Collectors.joining(","));
-        return start(number, release, ports[number - 1], peers, List.of());
     }
 
     /** Starts a node at 127.0.0.1N. All such nodes have the same {@link #sharedPort}, and resolve names with the file {@code hosts}. */
@@ -197,6 +205,12 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
 
     void startAll(Release release) {
         IntStream.rangeClosed(1, size).forEach(number -> start(number, release));
+    }
+
+    /** Sends SIGKILL to all nodes before it waits for any of them. */
+    void killAll() {
+        nodes.values().forEach(PlainProcess::signalKill);
+        nodes.values().forEach(PlainProcess::kill);
     }
 
     /** Excludes a node from {@link #nodes} until it is restarted. */
@@ -251,7 +265,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return logged("state=raising_level") > 0;
     }
 
-    /** Waits until all nodes report a feature level. {@link Release#FORMAT_1} reports none. */
+    /** Waits until all nodes report a feature level. */
     void awaitLevel(int level) {
         await().atMost(LONG).until(() -> nodes.values().stream().allMatch(node -> node.level() == level));
     }

@@ -8,6 +8,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.NodesOnLanes;
 import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,11 +24,12 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs a node without OSGi in a separate process, until standard input is closed. The arguments are ID, port, peers and
- * directory; other settings are system properties, see {@link #config}. It may run on an old {@link Release}, so
- * classes of later releases are loaded only by the commands that need them. It prints its start and each state change
+ * directory; other settings are system properties, see {@link #config}. It may run on the jars of
+ * {@link Release#LAST}. It prints its start and each state change
  * to standard output, and reads these commands:
  *
  * <pre>
@@ -43,26 +45,23 @@ import java.util.function.Supplier;
  * get LEDGER                                  reads the key of put, and records when each read started
  * answered                                    prints "answered COUNT": completed calls, excluding fill
  * slowest                                     prints "slowest MILLIS": the slowest call since the last query
- * promote NODE, remove NODE, quorum W, transfer NODE
+ * promote NODE, remove NODE, quorum W, transfer NODE, raise
  *                                             runs the operation and prints "changed ..." or "refused ..."
  * log                                         prints "log INDEX UPTIME": the last index and the uptime
  * stop                                        stops all load after the calls in flight
  * finish                                      likewise, and prints "finish COUNT" when the ledgers are complete
- * write STEP                                  runs a step of Format1Fixture and prints "written STEP"
+ * jobs LEDGER LEDGER LEDGER                   starts the DeliveryLoad and prints "jobs started"
  * content FILE                                writes the ClusterDump to a file and prints "content FILE"
- * checkpoint                                  prints "checkpoint INDEX" for the latest checkpoint
  * hash                                        prints "hash INDEX HASH" for the applied state
  * applied                                     prints "applied INDEX commit INDEX"
  * heap                                        collects garbage and prints "heap BYTES"
  * stops                                       prints the pauses of the apply lane; see InstrumentedLanes.Report
  * cpu                                         prints "cpu NODE PROCESS WALL TURNS": nanoseconds and lane wake-ups
  * level                                       prints "level LEVEL", the feature level of the cluster
- * versions                                    prints "versions OWN PEER=VERSION ..."; not in an old release
+ * versions                                    prints "versions OWN PEER=VERSION ..."
  * </pre>
  *
- * <p>Ledgers have the demo's format. {@link Level5Commands}, {@link Level9Commands}, {@link Level10Commands},
- * {@link Level11Commands}, {@link Level12Commands}, {@link Level13Commands}, {@link Level14Commands}, {@link HoldCommands} and
- * {@link LockCommands} have more commands.
+ * <p>Ledgers have the demo's format. {@link FixtureCommands}, {@link HoldCommands} and {@link LockCommands} have more commands.
  */
 public final class PlainNode {
     private static final String QUEUE = "orders";
@@ -83,7 +82,7 @@ public final class PlainNode {
     /** A node and the metrics of its {@link InstrumentedLanes}. */
     private record Started(NGridNode node, Supplier<String> stops, LongSupplier turns) {}
 
-    /** A separate class, because an old release lacks the classes that it refers to. */
+    /** A separate class, because it refers to internal classes, which may differ in the last release. */
     private static final class Instrumented {
         private Instrumented() {}
 
@@ -133,32 +132,20 @@ public final class PlainNode {
                 .electionTimeout(Duration.ofMillis(electionMillis))
                 .handbackDelay(Duration.ofMillis(Integer.getInteger("plain.handback.delay", 5_000)))
                 .sessionTimeout(Duration.ofMillis(Integer.getInteger("plain.session.timeout", 3_600_000)))
-                .operationTimeout(Duration.ofMinutes(2));
-        if (Release.running() != Release.FORMAT_1) {
-            config.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)));
-        }
-        if (Release.running().level() >= 2) {
-            config.replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
-        }
+                .operationTimeout(Duration.ofMinutes(2))
+.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)))
+                    .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
         if (System.getProperty("plain.downtime.max") != null) {
             config.option("downtime.max", System.getProperty("plain.downtime.max") + "ms");
         }
         if (System.getProperty("plain.tls") != null) {
-            TlsSetup.add(config, Path.of(System.getProperty("plain.tls"), args[0]));
-        }
-        return config.build();
-    }
-
-    /** A separate class for the same reason as {@link Watched}. */
-    private static final class TlsSetup {
-        private TlsSetup() {}
-
-        static void add(NGridConfig.Builder config, Path files) {
+            Path files = Path.of(System.getProperty("plain.tls"), args[0]);
             config.tlsCertificate(files.resolve("certificate.pem"))
                     .tlsKey(files.resolve("key.pem"))
                     .tlsTrusted(files.resolve("trusted.pem"))
                     .insecure(Boolean.getBoolean("plain.insecure"));
         }
+        return config.build();
     }
 
     private void execute(String[] command) throws IOException, InterruptedException {
@@ -184,7 +171,7 @@ public final class PlainNode {
             case "count" -> work.count(command[1]);
             case "fill" -> work.fill(Integer.parseInt(command[1]));
             case "get" -> work.get(command[1]);
-            case "versions" -> print("versions " + StatusFields.versions(node));
+            case "versions" -> print("versions " + versions());
             case "answered" -> print("answered " + work.answered());
             case "slowest" -> print("slowest " + work.slowest());
             case "promote" -> change(view -> view.promote(new NodeId(command[1])));
@@ -192,46 +179,33 @@ public final class PlainNode {
             case "quorum" -> change(view -> view.replicationQuorum(Integer.parseInt(command[1])));
             case "transfer" ->
                 change(view -> view.transferLeadership(new NodeId(command[1])).toString());
-            case "log" -> print("log " + figure("log.lastIndex") + " " + figure("activity.uptimeMillis"));
+            case "raise" -> change(view -> view.upgrade(false));
+            case "log" -> print("log " + status().log().lastIndex() + " " + status().activity().uptimeMillis());
             case "stop" -> work.stop();
             case "finish" -> {
                 work.finish();
                 print("finish " + work.answered());
             }
-            case "write" -> {
-                new Format1Fixture(node).write(command[1]);
-                print("written " + command[1]);
+            case "jobs" -> {
+                new DeliveryLoad(node).start(work, command[1], command[2], command[3]);
+                print("jobs started");
             }
             case "content" -> {
                 Files.write(Path.of(command[1]), ClusterDump.of(node));
                 print("content " + command[1]);
             }
-            case "replay" -> {
-                Path directory = Path.of(command[1]);
-                Files.write(
-                        Path.of(command[2]),
-                        Replay.of(directory, command.length > 3 ? command[3] : "node-1").hashes().entrySet().stream()
-                                .map(hash -> hash.getKey() + " " + hash.getValue())
-                                .toList());
-                print("replay " + directory);
-            }
-            case "stock-elements" -> {
-                ElementsFixture.write(node, command[1]);
-                print("stock-elements " + command[1]);
-            }
-            case "checkpoint" -> print("checkpoint " + figure("applied.checkpointIndex"));
-            case "applied" -> print("applied " + figure("applied.index") + " commit " + figure("log.commitIndex"));
+            case "applied" -> print("applied " + status().applied().index() + " commit " + status().log().commitIndex());
             case "hash" -> print(hash());
-            case "storage" -> print("storage " + figure("disk.note"));
+            case "storage" -> print("storage " + status().disk().note());
             case "heap" -> print("heap " + heap());
             case "stops" -> print("stops " + stops.get());
             case "cpu" -> print(cpu());
-            case "level" -> print("level " + figure("featureLevel"));
+            case "level" -> print("level " + status().featureLevel());
             case "keyed-offer", "keyed-work", "keyed-done", "keyed-result" -> KeyCommands.run(node, command);
             case "topic-subscribe", "topic-publish", "topic-content", "topic-exists", "topic-close" ->
                 TopicCommands.run(node, command);
             case "fence", "singleton", "withdraw", "holds", "chain" -> LockCommands.run(node, command);
-            default -> Level5Commands.run(node, work, command);
+            default -> FixtureCommands.run(node, command);
         }
     }
 
@@ -250,13 +224,22 @@ public final class PlainNode {
         thread.start();
     }
 
-    private String figure(String name) {
-        return StatusFields.of(node).text(name);
+    private NodeStatus status() {
+        return ((NodeView) node).status();
+    }
+
+    /** The node's own version, followed by {@code id=version} for each peer. */
+    private String versions() {
+        NodeStatus status = status();
+        return status.version()
+                + status.peers().stream()
+                        .map(peer -> " " + peer.node() + "=" + peer.version())
+                        .collect(Collectors.joining());
     }
 
     private String hash() {
-        StatusFields figures = StatusFields.of(node);
-        return "hash " + figures.text("applied.index") + " " + figures.text("applied.hash");
+        NodeStatus.AppliedView applied = status().applied();
+        return "hash " + applied.index() + " " + applied.hash();
     }
 
     private static long heap() {

@@ -173,13 +173,6 @@ final class PlainProcess {
         }
     }
 
-    /** Runs a step of the {@link Format1Fixture}. */
-    void write(String step) {
-        long before = count("written ");
-        send("write " + step);
-        await().atMost(PlainCluster.LONG).pollInterval(Duration.ofMillis(20)).until(() -> count("written ") > before);
-    }
-
     /** Dumps the node's {@link ClusterDump} to a file and returns its lines. */
     List<String> content(Path file) throws IOException {
         query("content " + file);
@@ -188,16 +181,7 @@ final class PlainProcess {
 
     /** Probes the fixtures of a release, which consumes them. Writes the lines to a file and returns them. */
     List<String> probe(Release release, Path file) throws IOException {
-        String command = switch (release) {
-            case FORMAT_1, LEVEL_1, LEVEL_2, LEVEL_3, LEVEL_4, LEVEL_5, LEVEL_6, LEVEL_7 -> "probe";
-            case LEVEL_8, LEVEL_9 -> "probe-options";
-            case LEVEL_10 -> "probe-messaging";
-            case LEVEL_11 -> "probe-gateway";
-            case LEVEL_12 -> "probe-coordination";
-            case LEVEL_13 -> "probe-dialects";
-            case LEVEL_14, CURRENT -> "probe-limits";
-        };
-        query(command + " " + file);
+        query("probe " + release.level() + " " + file);
         return Files.readAllLines(file);
     }
 
@@ -205,6 +189,11 @@ final class PlainProcess {
     void stop() throws IOException {
         process.getOutputStream().close();
         awaitExit();
+    }
+
+    /** Sends SIGKILL without waiting for the process to end. */
+    void signalKill() {
+        process.toHandle().destroyForcibly();
     }
 
     /** Sends SIGKILL, which also ends a suspended process. */

@@ -3,6 +3,7 @@ package io.ngrid.itests.processes;
 import io.ngrid.spi.FeatureLevel;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -13,21 +14,27 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
-/** A version of NGrid that a {@link PlainNode} runs on. */
+/** A version of NGrid whose files are among the fixtures. A {@link PlainNode} runs only on this build and on {@link #LAST}. */
 enum Release {
     /** This build. */
     CURRENT("", FeatureLevel.LATEST),
-    /** Commit d84c0a2, the oldest release whose files and messages are still supported. */
+    /** Commit d84c0a2, the oldest release whose files are still supported. */
     FORMAT_1("format-1-d84c0a2", 0),
+    /** A development build, commit 4bd06e3f. */
     LEVEL_1("level-1-4bd06e3f", 1),
+    /** A development build, commit 2248a832. */
     LEVEL_2("level-2-2248a832", 2),
+    /** A development build, commit bf6ed663. */
     LEVEL_3("level-3-bf6ed663", 3),
+    /** A development build, commit d7078060. */
     LEVEL_4("level-4-d7078060", 4),
-    /** Commit ea0598a1, the first with deliveries, backups and exports. */
+    /** Commit ea0598a1, the last before release 1.0.0. */
     LEVEL_5("level-5-ea0598a1", 5),
     /** Release 1.0.0, commit b89b2f20. */
     LEVEL_6("level-6-b89b2f20", 6),
+    /** A development build, commit 00274644. */
     LEVEL_7("level-7-00274644", 7),
     /** Release 1.2.0, commit 86677a2c. */
     LEVEL_8("level-8-86677a2c", 8),
@@ -44,7 +51,7 @@ enum Release {
     /** Release 1.11.0, commit b15f1c1af. */
     LEVEL_14("level-14-b15f1c1af", 14);
 
-    /** The release before this build. Its level may equal that of this build. */
+    /** The release before this build, and the only one whose jars are kept. Its level may equal that of this build. */
     static final Release LAST = LEVEL_14;
 
     private final String fixtures;
@@ -65,21 +72,13 @@ enum Release {
         return level < CURRENT.level;
     }
 
-    /** The newest release from which an upgrade raises the feature level. */
-    static Release lastWithLowerLevel() {
-        return Stream.of(values())
-                .filter(Release::hasLowerLevel)
-                .max(Comparator.comparingInt(Release::level))
-                .orElseThrow();
-    }
-
     /** The release that this process runs on. */
     static Release running() {
         return valueOf(System.getProperty("plain.release"));
     }
 
     /**
-     * The class path of its processes. An old release uses the test classes and third-party jars of this build, with
+     * The class path of its processes. The last release uses the test classes and third-party jars of this build, with
      * its own NGrid jars.
      */
     String classPath() {
@@ -88,10 +87,6 @@ enum Release {
             return current;
         }
         Stream<String> others = Arrays.stream(current.split(File.pathSeparator)).filter(Release::isTestOrLibrary);
-        if (this == LEVEL_12) { // the only library of an old release that this build no longer has
-            Path parser = Path.of("target/level-12-libraries/lib/cron-utils.jar");
-            others = Stream.concat(others, Stream.of(parser.toAbsolutePath().toString()));
-        }
         return Stream.concat(jars(), others).collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -113,6 +108,22 @@ enum Release {
     /** The directory of an old release's fixtures in the source tree. */
     Path sources() {
         return Path.of("src/test/resources", fixtures).toAbsolutePath();
+    }
+
+    /** Unpacks its backup below the directory. */
+    Path backup(Path directory) throws IOException {
+        Path backup = directory.resolve("backup");
+        PackedDirectory.unpack(fixture("backup.zip"), backup);
+        return backup;
+    }
+
+    /** Unpacks its export into the directory. */
+    Path export(Path directory) throws IOException {
+        Path export = directory.resolve("export");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(fixture("export.jsonl.gz")))) {
+            Files.copy(in, export);
+        }
+        return export;
     }
 
     /** A file or directory among the fixtures of an old release. */

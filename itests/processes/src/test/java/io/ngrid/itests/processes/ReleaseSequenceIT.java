@@ -50,10 +50,6 @@ class ReleaseSequenceIT {
         return Stream.of(KarafHost.OLDEST, KarafHost.LATEST.onEquinox());
     }
 
-    static Stream<Release> recentReleases() {
-        return Stream.of(Release.LEVEL_12, Release.LEVEL_13, Release.LAST);
-    }
-
     @BeforeEach
     void readKar() throws IOException {
         built = Kar.built();
@@ -72,25 +68,6 @@ class ReleaseSequenceIT {
         install(NextKar.withNewApi(patch, karafs.directory()));
 
         assertChoicesCanBeReverted();
-    }
-
-    /** The installer of 1.6.0 does not hide its own release, whose version is higher as text. */
-    @Test
-    void theFirstInstallerInstallsThisRelease() throws Exception {
-        Kar first = ReleasedKar.assemble(Release.LEVEL_11, built, karafs.directory());
-        start(karafs.stock("node-1"), first);
-        KarafNodes.configureAmqp(node.karaf(), Map.of("port", "0"));
-        node.run("feature:install ngrid-jms ngrid-jakarta-jms; ngrid:queue-offer kept earlier");
-
-        assertThat(node.run("ngrid:release-install --force " + built.file()))
-                .contains("OK: the node runs " + built.version());
-
-        assertThat(node.bundles().keySet())
-                .filteredOn(url -> url.startsWith("mvn:io.ngrid/") && !ShopCluster.isJmsApiLink(url))
-                .isSubsetOf(Kar.urls(built.features()));
-        node.run("ngrid:upgrade");
-        eventually().until(() -> node.status("Level"), ("" + Release.CURRENT.level())::equals);
-        assertThat(node.run("ngrid:queue-browse kept")).contains("earlier");
     }
 
     @ParameterizedTest
@@ -113,10 +90,9 @@ class ReleaseSequenceIT {
         assertChoicesCanBeReverted();
     }
 
-    @ParameterizedTest
-    @MethodSource("recentReleases")
-    void aRecentReleaseInstallsThisOneAndBack(Release release) throws Exception {
-        Kar last = ReleasedKar.assemble(release, built, karafs.directory());
+    @Test
+    void theLastReleaseInstallsThisOneAndBack() throws Exception {
+        Kar last = ReleasedKar.assemble(Release.LAST, built, karafs.directory());
         start(karafs.stock("node-1"), last);
         assertThat(node.run("ngrid:release-install --force " + built.file()))
                 .contains("OK: the node runs " + built.version());

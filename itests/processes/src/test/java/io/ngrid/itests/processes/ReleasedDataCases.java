@@ -26,8 +26,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * This build reads the data directory and the backup of an old release. A subclass per release adds the cases of its log and export.
  *
- * <p>The old log must replay to the same hashes. All state must be intact before and after the level rises, and the old release must be
- * able to reopen it until then. Its backup must restore offline and online, and its export must import.
+ * <p>The old log must replay to the same hashes, and all state must be intact after the level has risen. The backup must restore offline
+ * and online, and the export must import.
  */
 abstract class ReleasedDataCases {
     /** More than the log time that passes while the fixture is written and a test runs. */
@@ -36,37 +36,14 @@ abstract class ReleasedDataCases {
     /** An offline restore chooses the next token from the clock [M11]. */
     private static final String JUMPED_TOKEN = "next-token above all old ones";
 
+    /** Without this setting, the age of the fixtures would end their delays and TTLs. */
     @RegisterExtension
-    final PlainCluster one = PlainCluster.of(1);
+    final PlainCluster one = PlainCluster.of(1, "downtime.max=0");
 
     final Release release;
 
     ReleasedDataCases(Release release) {
         this.release = release;
-    }
-
-    /** The gate opens the same directory, and checks the same data after it has raised the level. */
-    @Test
-    @Tag("upgrade")
-    void directoryKeepsAllDataAtItsLevel() throws IOException {
-        one.unpack(release, "killed");
-        start(CURRENT);
-        one.awaitLevel(release.level());
-
-        assertAllData();
-    }
-
-    @Test
-    @Tag("upgrade")
-    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
-        one.unpack(release, "killed");
-        start(CURRENT);
-        assertThat(content()).isEqualTo(recorded("content.txt"));
-        one.checkpoint(1);
-        one.node(1).stop();
-        start(release);
-
-        assertAllData(recorded("probe.txt"));
     }
 
     /** If this build has no higher level, it still has to recover from a kill, and from its own checkpoint. */
@@ -78,7 +55,7 @@ abstract class ReleasedDataCases {
         one.awaitLevel(CURRENT.level());
         assertThat(content()).isEqualTo(recorded("content.txt"));
         one.node(1).kill();
-        if (release.hasLowerLevel()) {
+        if (release == Release.LAST && release.hasLowerLevel()) {
             one.assertRefusesDirectory(1, release);
             assertThat(one.logged("belongs to a cluster at feature level " + CURRENT.level()))
                     .isPositive();
@@ -95,8 +72,8 @@ abstract class ReleasedDataCases {
     @Test
     @Tag("upgrade")
     void backupRestoresOffline() throws IOException {
-        NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
-        start(CURRENT);
+        NGridBackups.restore(release.backup(one.directory()), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
+        assertThat(start(CURRENT).level()).isGreaterThanOrEqualTo(Release.LAST.level());
 
         assertData(
                 withoutOwnedEntries(recorded("content.txt")),
@@ -109,20 +86,20 @@ abstract class ReleasedDataCases {
     @Test
     @Tag("upgrade")
     void backupRestoresOnline() throws IOException {
-        start(CURRENT).query("restore " + backup());
+        start(CURRENT).query("restore " + release.backup(one.directory()));
 
         assertLoadedOnline();
     }
 
-    final void importCompressedExport() throws IOException {
-        Path export = one.directory().resolve("export");
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(release.fixture("export.jsonl.gz")))) {
-            Files.copy(in, export);
-        }
-        start(CURRENT).query("import " + export);
+    @Test
+    @Tag("upgrade")
+    void exportImports() throws IOException {
+        start(CURRENT).query("import " + release.export(one.directory()));
+
+        assertLoadedOnline();
     }
 
-    final void assertLoadedOnline() throws IOException {
+    private void assertLoadedOnline() throws IOException {
         assertElementsAndEntries();
         assertTimers(state());
         List<String> expected = preservedOnline(expectedProbe()).stream()
@@ -139,11 +116,11 @@ abstract class ReleasedDataCases {
         assertThat(preservedOnline(probe())).containsExactlyElementsOf(expected);
     }
 
-    private void assertAllData() throws IOException {
+    final void assertAllData() throws IOException {
         assertAllData(expectedProbe());
     }
 
-    private void assertAllData(List<String> probe) throws IOException {
+    final void assertAllData(List<String> probe) throws IOException {
         assertData(recorded("content.txt"), probe);
     }
 
@@ -166,7 +143,7 @@ abstract class ReleasedDataCases {
         List<String> content = content();
         GridState state = state();
         assertThat(ClusterDump.maps(content)).isEqualTo(ClusterDump.maps(expected));
-        assertThat(queueSettings(content)).containsAll(queueSettings(expected));
+        assertThat(ClusterDump.queueSettings(content)).containsAll(ClusterDump.queueSettings(expected));
         for (String prefix : DeliveryFixture.PREFIXES) {
             for (String name :
                     List.of("-expired", "-failed", "-listed", "-newest", "-produced", "-recreated", "-unlisted")) {
@@ -231,13 +208,7 @@ abstract class ReleasedDataCases {
         return one.awaitLeader(LONG);
     }
 
-    private Path backup() throws IOException {
-        Path backup = one.directory().resolve("backup");
-        PackedDirectory.unpack(release.fixture("backup.zip"), backup);
-        return backup;
-    }
-
-    private List<String> content() throws IOException {
+    final List<String> content() throws IOException {
         return one.node(1).content(one.directory().resolve("content"));
     }
 
@@ -257,7 +228,7 @@ abstract class ReleasedDataCases {
         return recorded("probe.txt");
     }
 
-    private List<String> recorded(String file) throws IOException {
+    final List<String> recorded(String file) throws IOException {
         return Files.readAllLines(release.fixture("killed/" + file));
     }
 
@@ -281,13 +252,6 @@ abstract class ReleasedDataCases {
             }
         }
         return kept;
-    }
-
-    private static List<String> queueSettings(List<String> content) {
-        return content.stream()
-                .filter(line -> line.startsWith("queue ") && !line.contains(".dlq "))
-                .map(line -> line.substring(0, line.indexOf(" size=")))
-                .toList();
     }
 
     static List<String> texts(String... elements) {

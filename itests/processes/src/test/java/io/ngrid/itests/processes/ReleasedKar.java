@@ -15,7 +15,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipOutputStream;
 
-/** Assembles the KAR of an old release. The README of its fixtures says where each part comes from. */
+/** Assembles the KAR of the last release. The README of its fixtures says where each part comes from. */
 final class ReleasedKar {
     private static final String MANIFEST = "Manifest-Version: 1.0\r\nKaraf-Feature-Start: false\r\n\r\n";
 

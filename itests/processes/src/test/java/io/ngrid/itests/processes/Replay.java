@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.storage.Checkpoints;
@@ -38,12 +39,12 @@ record Replay(GridState checkpoint, SortedMap<Long, String> hashes, GridState la
         try (Storage storage = factory.open(factory.disk(directory), options, new SecureRandom());
                 Group group = storage.openGroup()) {
             Checkpoints.Loaded loaded = group.checkpoints().load();
-            GridState checkpoint = read(loaded.state());
+            GridState checkpoint = StateCodec.read(loaded.state());
             SortedMap<Long, String> hashes = new TreeMap<>();
             GridState last = group.log().firstIndex() == 1 ? GridState.EMPTY : checkpoint;
             while (last.appliedIndex() < group.log().last().index()) {
                 for (LogEntry entry : group.log().entries(last.appliedIndex() + 1, PAGE_BYTES)) {
-                    last = apply(last, entry);
+                    last = last.apply(entry).state();
                     hashes.put(last.appliedIndex(), hash(last));
                 }
             }
@@ -73,36 +74,6 @@ record Replay(GridState checkpoint, SortedMap<Long, String> hashes, GridState la
             hashes.put(Long.parseLong(words[0]), words[1]);
         }
         return hashes;
-    }
-
-    /** The codec has moved to another package. */
-    private static GridState read(Object state) {
-        String name = "io.ngrid.node.state.checkpoint.StateCodec";
-        if (Replay.class.getResource("/" + name.replace('.', '/') + ".class") == null) {
-            name = name.replace(".checkpoint", "");
-        }
-        try {
-            for (var method : Class.forName(name).getMethods()) {
-                if (method.getName().equals("read")
-                        && method.getParameterCount() == 1
-                        && method.getParameterTypes()[0].isInstance(state)) {
-                    return (GridState) method.invoke(null, state);
-                }
-            }
-            throw new NoSuchMethodException("read");
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /** The type of the result has been renamed. */
-    private static GridState apply(GridState state, LogEntry entry) {
-        try {
-            Object result = GridState.class.getMethod("apply", LogEntry.class).invoke(state, entry);
-            return (GridState) result.getClass().getMethod("state").invoke(result);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     static String hash(GridState state) {

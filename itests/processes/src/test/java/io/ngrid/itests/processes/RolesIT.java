@@ -170,7 +170,7 @@ class RolesIT {
 
     private void install(String classifier, String pid) throws IOException {
         Files.copy(
-                Release.LEVEL_10.sources().resolve("kar/ngrid-features-1.5.0-" + classifier + ".cfg"),
+                Release.LEVEL_10.fixture("etc/ngrid-features-1.5.0-" + classifier + ".cfg"),
                 node.base().resolve("etc/" + pid + ".cfg"),
                 StandardCopyOption.REPLACE_EXISTING);
     }

@@ -15,11 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Upgrades three nodes from an old release to this build, one at a time and under load.
+ * Upgrades three nodes from the last release to this build, one at a time and under load.
  *
- * <p>One node is also downgraded. Calls may fail only on a restarting node, and nothing may be lost, duplicated or reordered. From 1.5.0
- * on, the mixed cluster also serves topics and JMS, and from 1.9.0 on counters, held entries and schedules. If the level has risen, the
- * nodes must reject the old version.
+ * <p>One node is also downgraded. Calls may fail only on a restarting node, and nothing may be lost, duplicated or reordered. The mixed
+ * cluster also serves topics, JMS, counters, held entries and schedules. If the level has risen, the nodes must reject the old version.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
@@ -33,98 +32,53 @@ class RollingUpgradeIT {
 
     @Test
     void noCallFailsDuringUpgradeFromTheLastRelease() throws IOException {
-        upgradeAndRollBack(Release.LAST);
-    }
-
-    /** This upgrade raises the level, even while the last release has that of this build. */
-    @Test
-    void noCallFailsDuringUpgradeFromLevel13() throws IOException {
-        upgradeAndRollBack(Release.LEVEL_13);
-    }
-
-    @ParameterizedTest
-    @MethodSource("earlierReleases")
-    void noCallFailsDuringUpgradeFromEarlierReleases(Release old) throws IOException {
-        upgradeAndRollBack(old);
-    }
-
-    static Set<Release> earlierReleases() {
-        return EnumSet.of(
-                Release.FORMAT_1, Release.LEVEL_5, Release.LEVEL_9, Release.LEVEL_10, Release.LEVEL_11, Release.LEVEL_12);
-    }
-
-    private void upgradeAndRollBack(Release old) throws IOException {
-        boolean hasDeliveries = old.level() >= FeatureLevel.DELIVERIES;
-        if (hasDeliveries) {
-            load.addJobs();
-        }
+        Release old = Release.LAST;
+        load.addJobs();
         cluster.startAll(old);
         cluster.awaitLeader(LEADER);
         cluster.nodes().forEach(load::start);
         load.awaitProgress();
 
-        boolean holds = old.level() >= FeatureLevel.COORDINATION;
-        String heldByOld = holds ? cluster.node(2).query("hold-entry old") : "";
+        String heldByOld = cluster.node(2).query("hold-entry old");
 
         replace(LEADER, Release.CURRENT); // new leader, old followers
         replace(1, Release.CURRENT);
-        String heldByNew = holds ? cluster.node(1).query("hold-entry new") : "";
-        useOtherFeatures(old, 2, "old-client");
+        String heldByNew = cluster.node(1).query("hold-entry new");
+        useOtherFeatures(2, "old-client");
         cluster.checkpoint(LEADER); // the old version has to start from a checkpoint of the new one
         replace(LEADER, old); // rollback: an old leader and one follower of each release
-        if (holds) {
             assertThat(cluster.node(2).query("entry-held old")).isEqualTo(heldByOld);
-        }
         replace(2, Release.CURRENT); // old leader, new followers
-        useOtherFeatures(old, 2, "new-client");
+        useOtherFeatures(2, "new-client");
         assertThat(cluster.hasRaisedLevel())
                 .as("level raised despite an old node")
                 .isFalse();
         replace(LEADER, Release.CURRENT);
         cluster.awaitLevel(Release.CURRENT.level());
         assertThat(cluster.hasRaisedLevel()).isEqualTo(old.hasLowerLevel());
-        if (holds) {
             await().atMost(PlainCluster.LONG)
                     .until(() -> cluster.node(1).query("entry-holder new").equals("node-1"));
             assertThat(cluster.node(1).query("entry-held new")).isEqualTo(heldByNew);
-        }
         load.awaitProgress();
 
         assertHealthy();
         load.stopAll();
-        if (hasDeliveries) {
             load.assertJobsConsistent(cluster.node(1));
-        }
         cluster.awaitEqualHashes();
         Comparison comparison = load.assertConsistent(
                 cluster.node(1).content(cluster.directory().resolve("left")));
         System.out.println("rolling upgrade from " + old + ": " + comparison.offered() + " elements, longest gap "
                 + comparison.failoverMillis() + " ms, unknown offers=" + comparison.unknownOffers() + " unknown polls="
                 + comparison.unknownPolls());
-        if (old.hasLowerLevel() && old != Release.FORMAT_1) { // FeatureLevelIT covers the oldest release
+        if (old.hasLowerLevel()) {
             assertPeersReject(old);
         }
     }
 
     /** The load uses no topics, priorities, AMQP or coordination, and both releases must apply these with the same results too. */
-    private void useOtherFeatures(Release old, int number, String prefix) {
-        if (old.level() >= Release.LEVEL_10.level()) {
-            cluster.node(number).query("stock-messaging " + prefix);
-        }
-        if (old.level() >= Release.LEVEL_11.level()) {
-            cluster.node(number).query("stock-gateway " + prefix);
-        }
-        if (old.level() >= Release.LEVEL_12.level()) {
-            cluster.node(number).query("stock-coordination " + prefix);
-        }
-        if (old.level() >= Release.LEVEL_13.level()) {
-            cluster.node(number).query("stock-dialects " + prefix);
-        }
-        if (old.level() >= Release.LEVEL_14.level()) {
-            cluster.node(number).query("stock-limits " + prefix);
-            cluster.node(number).query("stock-declarations " + prefix);
-            cluster.node(number).query("repeat-declarations " + prefix);
-        }
+    private void useOtherFeatures(int number, String prefix) {
+        cluster.node(number).query("stock-later " + prefix);
+        cluster.node(number).query("repeat-declarations " + prefix);
     }
 
     /** With an empty directory the old release starts, so only the other nodes can keep it out. */

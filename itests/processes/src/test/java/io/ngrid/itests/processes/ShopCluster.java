@@ -112,7 +112,7 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     }
 
     void raiseFeatureLevel(Release release) {
-        leader().run("ngrid:upgrade");
+        leader().run("ngrid:level-raise");
         assertLevel(release);
     }
 
@@ -150,7 +150,7 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     void assertRuns(ShopContainer node, Kar previous, Kar current) {
         List<String> currentUrls = Kar.urls(current.features());
         List<String> replaced = Kar.urls(previous.features()).stream()
-                .filter(url -> !currentUrls.contains(url) && !isKryo(url) && !isJmsApiLink(url))
+                .filter(url -> !currentUrls.contains(url) && !isJmsApiLink(url))
                 .toList();
         eventually().untilAsserted(() -> {
             Map<String, String> bundles = node.bundles();
@@ -187,11 +187,7 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
         return url.matches("mvn:io\\.ngrid/ngrid-jms/[^/]+/jar/api(11)?");
     }
 
-    static boolean isKryo(String url) {
-        return url.startsWith("mvn:com.esotericsoftware/") || url.startsWith("mvn:org.objenesis/");
-    }
-
-    /** What was in flight before this call, in ea0598a1 or in a killed JVM, may be handled again. */
+    /** What was in flight before this call, as in a killed JVM, may be handled again. */
     Runnable watchForRepeats() {
         Set<String> billed = Set.copyOf(journals(Journal.BILLING));
         Set<String> shipped = Set.copyOf(journals(Journal.SHIPPING));
