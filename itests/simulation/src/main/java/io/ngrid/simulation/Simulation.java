@@ -195,7 +195,7 @@ public final class Simulation {
         }
         upgrades = plan.variations().contains(Variation.UPGRADE) ? new RollingUpgrade(cluster) : null;
         if (upgrades == null && cluster.time().random().nextInt(5) == 0) {
-            cluster.nodes().forEach(node -> node.version(FeatureLevel.FIRST));
+            cluster.nodes().forEach(node -> node.version(FeatureLevel.OLDEST_SERVED));
         }
         boolean withRollbacks = plan.variations().contains(Variation.ROLLBACKS)
                 && plan.durability() == Durability.FSYNC
@@ -246,7 +246,15 @@ public final class Simulation {
                 violation == null ? List.of() : cluster.trace().last());
     }
 
-    private void run() {
+    /** Returns a cluster of the given feature level whose workloads and faults have begun, so that its files can be recorded. */
+    static SimulatedCluster begin(Plan plan, Options options, int level) {
+        Simulation simulation = new Simulation(plan, options, null);
+        simulation.cluster.nodes().forEach(node -> node.version(level));
+        simulation.begin();
+        return simulation.cluster;
+    }
+
+    private void begin() {
         cluster.trace().note(plan.toString());
         VirtualTime time = cluster.time();
         Misconfiguration misconfiguration = time.random().nextInt(8) == 0 ? new Misconfiguration(cluster, plan) : null;
@@ -299,6 +307,11 @@ public final class Simulation {
         if (rollbacks != null) {
             rollbacks.start();
         }
+    }
+
+    private void run() {
+        begin();
+        VirtualTime time = cluster.time();
         time.runFor(plan.faultNanos());
         if (rollbacks != null) {
             rollbacks.stop();
@@ -357,7 +370,7 @@ public final class Simulation {
             await("[U1]", "the highest feature level that all nodes support", 15 * SECOND, upgrades::isComplete);
             awaitLeader(this::hasLeader); // the upgrade disconnects older nodes, so all nodes reconnect
         }
-        if (cluster.supportsLearners() && !cluster.mayLoseWrites) {
+        if (!cluster.mayLoseWrites) {
             restartDegraded();
             await("[M4]", "every node is a voter again", 20 * SECOND, this::isComplete);
             awaitLeader(this::hasLeader);
@@ -425,7 +438,7 @@ public final class Simulation {
         awaitLeader(this::hasLeader);
         if (unlisted != null) {
             unlisted.settle();
-            await("[M2]", "the unlisted node is a learner or is refused", 10 * SECOND, unlisted::hasExpectedState);
+            await("[M2]", "the unlisted node is a learner", 10 * SECOND, unlisted::hasExpectedState);
         }
         workload.stop();
         if (consumers != null) {
