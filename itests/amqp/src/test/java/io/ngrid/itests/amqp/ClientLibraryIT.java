@@ -108,7 +108,11 @@ class ClientLibraryIT {
     @Tag("jms")
     void theLibraryOfTheLastReleaseWorksWithThisBuild() throws Exception {
         try (Endpoints cluster = new Endpoints(directory)) {
-            run(ClientLibrary.JAKARTA, List.of(ClientLibrary.LAST_RELEASE), Map.of(), String.join(",", cluster.addresses()));
+            run(
+                    ClientLibrary.JAKARTA,
+                    List.of(ClientLibrary.LAST_RELEASE),
+                    Map.of(),
+                    String.join(",", cluster.addresses()));
         }
     }
 

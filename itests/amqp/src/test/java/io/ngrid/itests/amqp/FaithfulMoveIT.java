@@ -19,7 +19,6 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -200,7 +199,8 @@ class FaithfulMoveIT {
     @CsvSource({
         "activemq, released, own", "activemq, released, amqp", "activemq, amqp, own", "activemq, own, amqp",
                 "activemq, own, own",
-        "artemis, released, own", "artemis, released, amqp", "artemis, amqp, own", "artemis, own, amqp", "artemis, own, own"
+        "artemis, released, own", "artemis, released, amqp", "artemis, amqp, own", "artemis, own, amqp",
+                "artemis, own, own"
     })
     void anyFormResumesAnInterruptedRun(String name, String first, String second) throws Exception {
         assertThat(interruptAndResume(brokers.get(name), first, second)).contains(", done\n");
@@ -227,7 +227,12 @@ class FaithfulMoveIT {
     /** Returns the output of the second run. */
     private String interruptAndResume(OldBroker broker, String first, String second) throws Exception {
         Map<String, Mover> forms = Map.of(
-                "own", own(broker), "amqp", amqp(broker), "released", amqp(broker).released());
+                "own",
+                own(broker),
+                "amqp",
+                amqp(broker),
+                "released",
+                amqp(broker).released());
         Samples.send(broker.factory(), queue, "headers", "object-decimal");
         for (String ids : List.of("DEFAULT", "UUID", "UUID_STRING")) {
             String address = "amqp://127.0.0.1:" + broker.amqpPort() + "?jms.messageIDPolicy.messageIDType=" + ids;

@@ -124,7 +124,8 @@ final class ClientLoad {
      */
     Comparison assertConsistent(List<String> left) {
         Ledger produced = cluster.ledger(runs.stream().map(Run::offered).toArray(String[]::new));
-        Ledger offered = new Ledger(Stream.concat(offeredBefore.stream(), produced.lines().stream()).toList());
+        Ledger offered = new Ledger(
+                Stream.concat(offeredBefore.stream(), produced.lines().stream()).toList());
         List<Ledger.Line> taken = new ArrayList<>();
         for (Run run : runs) {
             Ledger one = cluster.ledger(run.taken());

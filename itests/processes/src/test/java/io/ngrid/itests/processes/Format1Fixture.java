@@ -11,7 +11,6 @@ import io.ngrid.api.QueueSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** The queues and maps in the fixtures of the levels 0 to 4. Their READMEs name the commit in which this class has written them. */
 final class Format1Fixture {

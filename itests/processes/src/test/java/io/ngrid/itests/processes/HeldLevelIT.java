@@ -110,13 +110,20 @@ class HeldLevelIT {
                 .edit(
                         "io.ngrid.node.cfg",
                         Map.of(
-                                "cluster", "processes",
-                                "node.id", node.id(),
-                                "port", "" + cluster.port(1),
-                                "peers", cluster.peers(1),
-                                "data.directory", cluster.path("node-1"),
-                                "election.timeout", "3s",
-                                "downtime.max", "0"));
+                                "cluster",
+                                "processes",
+                                "node.id",
+                                node.id(),
+                                "port",
+                                "" + cluster.port(1),
+                                "peers",
+                                cluster.peers(1),
+                                "data.directory",
+                                cluster.path("node-1"),
+                                "election.timeout",
+                                "3s",
+                                "downtime.max",
+                                "0"));
         node.karaf().start();
         KarafNodes.awaitBoot(node.karaf());
         node.run("kar:install file:" + release.file() + "; feature:install ngrid");

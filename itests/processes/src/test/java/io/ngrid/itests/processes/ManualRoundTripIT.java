@@ -1,6 +1,5 @@
 package io.ngrid.itests.processes;
 
-import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.itests.processes.shop.Journal;
@@ -22,7 +21,8 @@ class ManualRoundTripIT {
     @Test
     void upgradesFromTheLastReleaseAndOnwardsWhileBundlesWork() throws IOException {
         Kar built = Kar.built();
-        Kar last = CLUSTER.start(Release.LAST, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
+        Kar last = CLUSTER.start(
+                Release.LAST, Map.of("operation.timeout", "5m")); // no call may fail, even on a slow machine
         Runnable assertNothingRepeated = CLUSTER.watchForRepeats();
 
         upgradeAndRollBack(last, built);

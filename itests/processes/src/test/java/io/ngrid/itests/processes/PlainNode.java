@@ -133,8 +133,8 @@ public final class PlainNode {
                 .handbackDelay(Duration.ofMillis(Integer.getInteger("plain.handback.delay", 5_000)))
                 .sessionTimeout(Duration.ofMillis(Integer.getInteger("plain.session.timeout", 3_600_000)))
                 .operationTimeout(Duration.ofMinutes(2))
-.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)))
-                    .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
+                .upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)))
+                .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
         if (System.getProperty("plain.downtime.max") != null) {
             config.option("downtime.max", System.getProperty("plain.downtime.max") + "ms");
         }
@@ -180,7 +180,9 @@ public final class PlainNode {
             case "transfer" ->
                 change(view -> view.transferLeadership(new NodeId(command[1])).toString());
             case "raise" -> change(view -> view.upgrade(false));
-            case "log" -> print("log " + status().log().lastIndex() + " " + status().activity().uptimeMillis());
+            case "log" ->
+                print("log " + status().log().lastIndex() + " "
+                        + status().activity().uptimeMillis());
             case "stop" -> work.stop();
             case "finish" -> {
                 work.finish();
@@ -194,7 +196,9 @@ public final class PlainNode {
                 Files.write(Path.of(command[1]), ClusterDump.of(node));
                 print("content " + command[1]);
             }
-            case "applied" -> print("applied " + status().applied().index() + " commit " + status().log().commitIndex());
+            case "applied" ->
+                print("applied " + status().applied().index() + " commit "
+                        + status().log().commitIndex());
             case "hash" -> print(hash());
             case "storage" -> print("storage " + status().disk().note());
             case "heap" -> print("heap " + heap());

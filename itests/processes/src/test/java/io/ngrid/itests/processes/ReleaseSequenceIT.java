@@ -106,6 +106,29 @@ class ReleaseSequenceIT {
         assertThat(node.run("ngrid:queue-browse kept")).contains(offered);
     }
 
+    /** A single node could raise the level alone, but the installer could then no longer return. */
+    @Test
+    void aSingleNodeOfAnEarlierLevelReturnsUntilThatIsRaised() throws Exception {
+        Kar last = ReleasedKar.assemble(Release.LAST, built, karafs.directory());
+        KarafInstance karaf = karafs.stock("node-1");
+        Path data = karafs.directory().resolve("data");
+        PackedDirectory.unpack(Release.LEVEL_13.fixture("killed/node-1.zip"), data);
+        karaf.edit(
+                "io.ngrid.node.cfg",
+                Map.of("cluster", "processes", "node.id", "node-1", "data.directory", data.toString()));
+        start(karaf, last);
+        node.run("ngrid:queue-offer kept earlier");
+
+        assertThat(node.shell(command(built)).replaceFirst("(?s).*Error executing", ""))
+                .contains("the node runs " + last.version() + " again", "ngrid:level-raise");
+        awaitReady();
+        assertThat(node.status("Level")).isEqualTo("" + Release.LEVEL_13.level());
+
+        eventually().untilAsserted(() -> node.run("ngrid:level-raise"));
+        assertThat(node.run(command(built))).contains("OK: the node runs " + built.version());
+        assertThat(node.run("ngrid:queue-browse kept")).contains("earlier");
+    }
+
     @Test
     void returnsFromDefectiveReleases() throws Exception {
         start(karafs.stock("node-1"), built);

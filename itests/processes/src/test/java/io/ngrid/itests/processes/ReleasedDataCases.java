@@ -10,7 +10,6 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -72,7 +70,11 @@ abstract class ReleasedDataCases {
     @Test
     @Tag("upgrade")
     void backupRestoresOffline() throws IOException {
-        NGridBackups.restore(release.backup(one.directory()), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
+        NGridBackups.restore(
+                release.backup(one.directory()),
+                new NodeId("node-1"),
+                one.directory().resolve("node-1"),
+                file -> {});
         assertThat(start(CURRENT).level()).isGreaterThanOrEqualTo(Release.LAST.level());
 
         assertData(

@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
-import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
-import java.util.EnumSet;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Upgrades three nodes from the last release to this build, one at a time and under load.
@@ -47,7 +42,7 @@ class RollingUpgradeIT {
         useOtherFeatures(2, "old-client");
         cluster.checkpoint(LEADER); // the old version has to start from a checkpoint of the new one
         replace(LEADER, old); // rollback: an old leader and one follower of each release
-            assertThat(cluster.node(2).query("entry-held old")).isEqualTo(heldByOld);
+        assertThat(cluster.node(2).query("entry-held old")).isEqualTo(heldByOld);
         replace(2, Release.CURRENT); // old leader, new followers
         useOtherFeatures(2, "new-client");
         assertThat(cluster.hasRaisedLevel())
@@ -56,14 +51,14 @@ class RollingUpgradeIT {
         replace(LEADER, Release.CURRENT);
         cluster.awaitLevel(Release.CURRENT.level());
         assertThat(cluster.hasRaisedLevel()).isEqualTo(old.hasLowerLevel());
-            await().atMost(PlainCluster.LONG)
-                    .until(() -> cluster.node(1).query("entry-holder new").equals("node-1"));
-            assertThat(cluster.node(1).query("entry-held new")).isEqualTo(heldByNew);
+        await().atMost(PlainCluster.LONG)
+                .until(() -> cluster.node(1).query("entry-holder new").equals("node-1"));
+        assertThat(cluster.node(1).query("entry-held new")).isEqualTo(heldByNew);
         load.awaitProgress();
 
         assertHealthy();
         load.stopAll();
-            load.assertJobsConsistent(cluster.node(1));
+        load.assertJobsConsistent(cluster.node(1));
         cluster.awaitEqualHashes();
         Comparison comparison = load.assertConsistent(
                 cluster.node(1).content(cluster.directory().resolve("left")));
