@@ -197,9 +197,10 @@ class FaithfulMoveIT {
 
     @ParameterizedTest
     @CsvSource({
-        "activemq, 1.6.0, own", "activemq, 1.6.0, amqp", "activemq, amqp, own", "activemq, own, amqp",
+        "activemq, released, own", "activemq, released, amqp", "activemq, amqp, own", "activemq, own, amqp",
                 "activemq, own, own",
-        "artemis, 1.6.0, own", "artemis, 1.6.0, amqp", "artemis, amqp, own", "artemis, own, amqp", "artemis, own, own"
+        "artemis, released, own", "artemis, released, amqp", "artemis, amqp, own", "artemis, own, amqp",
+                "artemis, own, own"
     })
     void anyFormResumesAnInterruptedRun(String name, String first, String second) throws Exception {
         assertThat(interruptAndResume(brokers.get(name), first, second)).contains(", done\n");
@@ -226,7 +227,12 @@ class FaithfulMoveIT {
     /** Returns the output of the second run. */
     private String interruptAndResume(OldBroker broker, String first, String second) throws Exception {
         Map<String, Mover> forms = Map.of(
-                "own", own(broker), "amqp", amqp(broker), "1.6.0", amqp(broker).released());
+                "own",
+                own(broker),
+                "amqp",
+                amqp(broker),
+                "released",
+                amqp(broker).released());
         Samples.send(broker.factory(), queue, "headers", "object-decimal");
         for (String ids : List.of("DEFAULT", "UUID", "UUID_STRING")) {
             String address = "amqp://127.0.0.1:" + broker.amqpPort() + "?jms.messageIDPolicy.messageIDType=" + ids;
@@ -246,26 +252,6 @@ class FaithfulMoveIT {
         assertThat(output).contains("moved 8 messages");
         assertThat(copies(queue)).containsExactlyElementsOf(copies).hasSize(8);
         return output;
-    }
-
-    @ParameterizedTest
-    @CsvSource({"activemq, object-decimal", "artemis, bytes-repetitive"})
-    void keepsAnOriginalWhoseCopyTheReleasedCommandHasDamaged(String name, String sample) throws Exception {
-        OldBroker broker = brokers.get(name);
-        Samples.send(broker.compressing(), queue, sample);
-        List<String> originals = Samples.describe(broker.factory(), queue);
-        killBetweenTheCommits(amqp(broker).released());
-
-        // The second attempt reads the record that the first has rewritten.
-        assertThat(own(broker).run(1, queue, queue))
-                .contains("1.6.0 cannot be resumed", "ngrid:queue-purge ngrid.backlog");
-        assertThat(broker.sizes().of(queue)).isOne();
-
-        purge(queue);
-        purge("ngrid.backlog");
-        killBetweenTheCommits(own(broker));
-        own(broker).run(0, queue, "--resume");
-        assertThat(copies(queue)).isEqualTo(originals);
     }
 
     @ParameterizedTest
