@@ -10,8 +10,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.ReplayLevels;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.FeatureLevel;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +58,7 @@ class QueueListenersTest {
                 .dataDirectory(directory)
                 .durability(Durability.OS)
                 .build());
-        await().forever().until(() -> ((NodeView) node).status().featureLevel() >= ReplayLevels.DELIVERIES);
+        await().forever().until(() -> node.featureLevel() == FeatureLevel.LATEST);
         BundleContext context = fake(BundleContext.class, (method, args) -> switch (method) {
             case "getService" -> listener;
             case "registerService" -> fake(ServiceRegistration.class, (name, values) -> null);

@@ -11,11 +11,14 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.node.backup.RestoreCommand;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.admin.Finding;
@@ -221,11 +224,21 @@ class ClusterAdviceTest {
         Path backup = directory.resolve("backup");
         Path data = directory.resolve("restored");
         try (TestCluster nodes = cluster(1)) {
-            level = ReplayLevels.FIRST;
-            NGridNode old = nodes.start(1, config -> config.dataDirectory(directory.resolve("old")));
-            old.map("prices", new VersionedKeys(), Codecs.string()).put("tea", "kept");
+            Path oldData = directory.resolve("old");
+            OlderNodes.createData(
+                    nodes.builder(1).dataDirectory(oldData).build(),
+                    ReplayLevels.FIRST,
+                    new CatalogAction.CreateMap(MapSettings.of("prices", "versioned", "string")),
+                    new MapAction.Put(
+                            "prices",
+                            new VersionedKeys().encode("tea", ReplayLevels.FIRST),
+                            Codecs.string().encode("kept"),
+                            MapAction.Condition.ALWAYS,
+                            0));
+            NGridNode old = nodes.start(1, config -> config.dataDirectory(oldData));
+            assertThat(old.map("prices", new VersionedKeys(), Codecs.string()).get("tea"))
+                    .isEqualTo("kept");
             run(old, "ngrid:backup '" + backup + "'");
-            level = FeatureLevel.LATEST;
             nodes.start().awaitReady();
             assertThat(refusal(nodes.node(1), "ngrid:restore '" + backup + "'"))
                     .contains("Create a new cluster from the backup with bin/ngrid-restore");

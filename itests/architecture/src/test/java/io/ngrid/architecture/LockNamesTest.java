@@ -1,17 +1,13 @@
 package io.ngrid.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.management.findings.FindingTexts;
 import io.ngrid.management.service.ManagementService;
-import io.ngrid.node.OlderNodes;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
+import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
@@ -27,20 +23,8 @@ class LockNamesTest {
     private Path directory;
 
     @Test
-    void theyAreRefusedBelowTheirLevelEvenOnANodeThatHasJustStarted() {
-        try (NGridNode node = start(ReplayLevels.LOCK_NAMES - 1)) {
-            assertThatThrownBy(() -> node.lock("order:4711").acquire())
-                    .isInstanceOf(NotExecutedException.class)
-                    .hasMessageContainingAll("feature level 12", "'order:4711'", "A-Z a-z 0-9");
-            try (HeldLock simple = node.lock("order-4711").tryAcquire().orElseThrow()) {
-                assertThat(simple.token()).as("the first token").isEqualTo(1);
-            }
-        }
-    }
-
-    @Test
     void theShellListsThemAndBreaksThemAsAFindingAdvises() throws Exception {
-        try (NGridNode node = start(FeatureLevel.LATEST);
+        try (NGridNode node = start();
                 ManagementService management = new ManagementService((NodeView) node)) {
             for (String name : List.of(
                     "order:4711", "it's \"$HOME\" (a|b); \\n", "é€ ${x} [y] <z>", "a: b/c", "%(1)", " c:\\users\\")) {
@@ -59,12 +43,10 @@ class LockNamesTest {
         }
     }
 
-    private NGridNode start(int level) {
-        return OlderNodes.start(
-                Timeouts.config()
-                        .port(Ports.free(1)[0])
-                        .dataDirectory(directory)
-                        .build(),
-                level);
+    private NGridNode start() {
+        return NGridNodes.start(Timeouts.config()
+                .port(Ports.free(1)[0])
+                .dataDirectory(directory)
+                .build());
     }
 }

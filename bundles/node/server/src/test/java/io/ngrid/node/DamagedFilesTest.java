@@ -13,7 +13,6 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeView;
@@ -28,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -64,7 +62,6 @@ class DamagedFilesTest {
 
     private TestCluster cluster;
     private final Map<String, FailingDisk> disks = new ConcurrentHashMap<>();
-    private final Map<String, Integer> levels = new HashMap<>();
     private int backups;
 
     @AfterEach
@@ -85,7 +82,7 @@ class DamagedFilesTest {
                         () -> disk.wrap(storage.disk(config.dataDirectory())),
                         new SkippingLanes(config.nodeId()),
                         new Random(),
-                        levels.getOrDefault(config.nodeId().value(), FeatureLevel.LATEST),
+                        FeatureLevel.LATEST,
                         InstantSource.system(),
                         SizeLimits.DEFAULT));
         node.start();
@@ -286,14 +283,6 @@ class DamagedFilesTest {
         await().until(() -> queue(2).size() == 1);
         IntStream.rangeClosed(1, 3).forEach(this::awaitRepaired);
         assertThat(drain(2)).isEqualTo(elements(COUNT, COUNT));
-    }
-
-    @Test
-    void leaderYieldsToPeersThatAreTooOldToBeAsked() throws IOException {
-        levels.putAll(Map.of("node-1", ReplayLevels.PEER_REPAIR - 1, "node-2", ReplayLevels.PEER_REPAIR - 1));
-        start(3);
-        damage(3, 5, Damage.BIT);
-        assertThat(drain(1)).isEqualTo(elements(1, COUNT));
     }
 
     @Test

@@ -10,8 +10,10 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.backup.Recovery;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
@@ -41,14 +43,17 @@ class DowntimeTest {
     Path directory;
 
     private final NqueueStorageFactory storage = new NqueueStorageFactory();
-    private int knownLevel = FeatureLevel.LATEST;
 
-    private RunningNode start(String data, Duration later) {
-        NGridConfig config = Timeouts.config()
+    private NGridConfig config(String data) {
+        return Timeouts.config()
                 .port(0)
                 .dataDirectory(directory.resolve(data))
                 .upgradeSettle(Duration.ZERO)
                 .build();
+    }
+
+    private RunningNode start(String data, Duration later) {
+        NGridConfig config = config(data);
         NodeDependencies dependencies = new NodeDependencies(
                 new NettyTransportFactory(),
                 new CoreElectionFactory(),
@@ -57,7 +62,7 @@ class DowntimeTest {
                 () -> Recovery.openDisk(storage, config.dataDirectory(), new Random()),
                 new ThreadLanes(config.nodeId()),
                 new Random(),
-                knownLevel,
+                FeatureLevel.LATEST,
                 () -> Instant.now().plus(later));
         RunningNode node = new RunningNode(config, dependencies);
         node.start();
@@ -142,11 +147,7 @@ class DowntimeTest {
     @ParameterizedTest
     @CsvSource({"5, 0", "6, 30"})
     void theDefaultLimitDependsOnTheLevelAtFormationAndSurvivesARestore(int formedAt, int days) {
-        knownLevel = formedAt;
-        try (RunningNode node = start("data", Duration.ZERO)) {
-            assertThat(jobs(node).offer("a")).isTrue();
-        }
-        knownLevel = FeatureLevel.LATEST;
+        OldData.create(config("data"), formedAt, new CatalogAction.CreateQueue(QueueSettings.of("jobs", "string")));
         try (RunningNode node = start("data", Duration.ZERO)) {
             await().atMost(TIMEOUT).until(() -> node.status().featureLevel() == FeatureLevel.LATEST);
             assertThat(node.status().downtimeMax()).hasDays(days);

@@ -13,7 +13,6 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.Versioned;
-import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -41,10 +40,7 @@ class ExactlyOnceTest {
 
     @BeforeEach
     void start() {
-        nodes = new TestCluster(directory, 3, NGridNodes::start).start();
-        await().atMost(Timeouts.HANG)
-                .until(() -> nodes.all().stream()
-                        .allMatch(node -> ((NodeView) node).status().featureLevel() >= ReplayLevels.DELIVERIES));
+        nodes = new TestCluster(directory, 3, NGridNodes::start).start().awaitReady();
         await().until(() -> nodes.all().stream().allMatch(node -> node.leader().isPresent()));
     }
 

@@ -9,12 +9,15 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
-import io.ngrid.api.ElementState;
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.api.QueueAdmin;
 import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
@@ -22,7 +25,6 @@ import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.ClusterEvent;
-import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
@@ -43,7 +45,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -54,8 +55,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling upgrade of three nodes to a higher feature level [U1]. */
 class FeatureLevelTest {
-    private static final int OLD = ReplayLevels.FIRST;
+    private static final int OLD = FeatureLevel.OLDEST_SERVED;
     private static final int NEW = FeatureLevel.LATEST;
+    private static final Action NEWER = new ElementAction.ReturnRest("q", 1, List.of(1L));
     private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
@@ -138,35 +140,8 @@ class FeatureLevelTest {
     }
 
     @Test
-    void elementOperationsWaitForTheLastNodeAtLevelSix() {
-        start(1, NEW);
-        start(2, NEW);
-        start(3, ReplayLevels.ELEMENTS - 1);
-        offerOn(1, "one");
-        QueueAdmin<String> admin = node(1).queue("q", Codecs.string()).admin();
-
-        assertThat(admin.isPaused()).isFalse();
-        for (Runnable call : List.<Runnable>of(
-                () -> admin.list(ElementState.READY, 0, 1),
-                () -> admin.get(1),
-                () -> admin.delete(1),
-                () -> admin.retry(1),
-                () -> admin.deliverNow(1),
-                () -> admin.move(1, "q"),
-                admin::pause,
-                admin::resume)) {
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThatThrownBy(call::run)
-                            .isInstanceOf(NotExecutedException.class)
-                            .hasMessageContaining(
-                                    "lacks operations on single elements and pausing: node-3 supports level 6"));
-        }
-        assertThat(node(1).queue("q", Codecs.string()).poll()).isEqualTo("one");
-    }
-
-    @Test
     void levelStaysWhileAnInstallationHoldsItsLockAcrossARestart() {
-        start(1, NEW - 1, Duration.ofHours(1), 1);
+        start(1, OLD, Duration.ofHours(1), 1);
         offerOn(1, "one");
         long token = node(1).beginInstallation("next");
         assertThat(node(1).beginInstallation("other")).isZero();
@@ -176,25 +151,24 @@ class FeatureLevelTest {
         offerOn(1, "two");
 
         assertThatThrownBy(() -> node(1).upgrade(true))
-                .hasMessageContaining("stays at feature level " + (NEW - 1) + ": node-1 is installing a release");
-        await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> level(1) == NEW - 1);
+                .hasMessageContaining("stays at feature level " + OLD + ": node-1 is installing a release");
+        await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> level(1) == OLD);
         node(1).endInstallation(token);
         await().atMost(TIMEOUT).until(() -> level(1) == NEW);
     }
 
     @Test
     void olderLearnerPostponesTheRaiseAndOnlyItIsDisconnectedByAForcedOne() {
-        start(1, NEW - 1, Duration.ZERO, 1);
+        start(1, OLD, Duration.ZERO, 1);
         offerOn(1, "one");
-        start(2, NEW - 1, Duration.ZERO, 1);
+        start(2, OLD, Duration.ZERO, 1);
         start(3, NEW, Duration.ZERO, 1);
         offerOn(2, "two");
         offerOn(3, "three");
 
         start(1, NEW, Duration.ofSeconds(10), 1);
         await().atMost(TIMEOUT)
-                .until(() ->
-                        node(1).olderNodes().equals("the learner node-2 supports level " + (NEW - 1) + ": upgrade it"));
+                .until(() -> node(1).olderNodes().equals("the learner node-2 supports level " + OLD + ": upgrade it"));
         offerOn(2, "four");
         offerOn(3, "five");
         assertThat(engine(1).upgradeMillis()).isEqualTo(NodeReport.NO_UPGRADE);
@@ -205,7 +179,7 @@ class FeatureLevelTest {
         await().atMost(TIMEOUT).until(() -> level(3) == NEW && !peer(2).connected());
         assertThat(peer(3).reconnects()).isEqualTo(reconnects);
         assertThat(node(1).olderNodes()).isEmpty();
-        assertThat(level(2)).isEqualTo(NEW - 1);
+        assertThat(level(2)).isEqualTo(OLD);
     }
 
     private NodeStatus.PeerView peer(int number) {
@@ -213,18 +187,6 @@ class FeatureLevelTest {
                 .filter(peer -> peer.node().value().equals("node-" + number))
                 .findAny()
                 .orElseThrow();
-    }
-
-    @Test
-    void searchWorksAtLevelNineButItsActionsDoNot() {
-        start(1, ReplayLevels.DIAGNOSIS - 1, Duration.ofHours(1), 1);
-        offerOn(1, "one");
-        ElementStore store = node(1).elements("q");
-
-        assertThat(store.scan(Set.of(ElementState.READY), 0).entries()).hasSize(1);
-        assertThatThrownBy(() -> store.change(ElementStore.Change.DELETE, "", List.of()))
-                .isInstanceOf(NotExecutedException.class)
-                .hasMessageContaining("feature level 9, which lacks actions on all matches of a search");
     }
 
     @Test
@@ -246,24 +208,23 @@ class FeatureLevelTest {
         assertThat(level(1)).isEqualTo(OLD);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatThrownBy(
-                                () -> node(1).queue("q", Codecs.string()).receive(Duration.ZERO, Duration.ofSeconds(1)))
+                                () -> node(1).parts.definitions.define(NEWER))
                         .isInstanceOf(NotExecutedException.class)
-                        .hasMessage("not executed: the cluster is at feature level 0, which lacks deliveries: "
-                                + "node-3 supports level 0: upgrade it"));
+                        .hasMessage("not executed: this call needs feature level " + NEW + ", and the cluster is at "
+                                + OLD + ": node-3 supports level " + OLD + ": upgrade it"));
 
-        assertThatThrownBy(() -> ((NodeView) node(1)).upgrade(false))
-                .hasMessageContaining("a release that cannot forward commands: run the command there");
         start(3, NEW);
         await().atMost(TIMEOUT).until(() -> node(3).state() == NodeState.LEADER);
         offerOn(3, "five"); // waits until it accepts writes
         await().atMost(TIMEOUT)
                 .until(() -> node(1).leader().equals(Optional.of(node(3).id())) && node(1).epoch() == node(3).epoch());
-        assertThat(((NodeView) node(1)).upgrade(false)).isEqualTo("the cluster goes from feature level 0 to " + NEW);
+        assertThat(((NodeView) node(1)).upgrade(false))
+                .isEqualTo("the cluster goes from feature level " + OLD + " to " + NEW);
         await().atMost(TIMEOUT).until(() -> level(1) == NEW && level(2) == NEW && level(3) == NEW);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(node(1).events())
                         .extracting(ClusterEvent::action, ClusterEvent::result)
-                        .contains(tuple("level-raised", "from 0 to " + NEW)));
+                        .contains(tuple("level-raised", "from " + OLD + " to " + NEW)));
         offerOn(3, "six");
 
         node(2).close();
@@ -271,7 +232,7 @@ class FeatureLevelTest {
         assertThatThrownBy(() -> start(2, OLD))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(
-                        "at feature level " + NEW + ", but this version of NGrid supports at most level 0")
+                        "at feature level " + NEW + ", but this version of NGrid supports at most level " + OLD)
                 .hasMessageContaining("install a newer version");
         assertThat(checksums(data(2))).isEqualTo(before);
         start(2, NEW);
@@ -281,9 +242,20 @@ class FeatureLevelTest {
 
     private record Reference(List<String> parts) {}
 
+    private final Codec<Reference> keys = Codecs.kryo(getClass().getClassLoader(), Reference.class);
+    private final Codec<List<String>> values = Codecs.kryo(getClass().getClassLoader());
+
     private DistributedMap<Reference, List<String>> prices(String name) {
-        Codec<Reference> keys = Codecs.kryo(getClass().getClassLoader(), Reference.class);
-        return node(1).map(name, keys, Codecs.kryo(getClass().getClassLoader()));
+        return node(1).map(name, keys, values);
+    }
+
+    private Action putAtFirstLevel(Reference key, List<String> value) {
+        return new MapAction.Put(
+                "old",
+                keys.forKeys().encode(key, ReplayLevels.FIRST),
+                values.encode(value, ReplayLevels.FIRST),
+                MapAction.Condition.ALWAYS,
+                0);
     }
 
     /** A map keeps its key encoding for life, while elements and values switch to the newer format immediately. */
@@ -291,15 +263,18 @@ class FeatureLevelTest {
     void existingMapKeepsKeyFormatAndNewMapUsesNewerOne() throws Exception {
         Reference list = new Reference(List.of("a", "b"));
         Reference equal = new Reference(new ArrayList<>(List.of("a", "b")));
-        start(1, OLD, Duration.ZERO, 1);
-        prices("old").put(list, List.of("1"));
-        prices("old").putAsync(equal, List.of("2")).get();
-        assertThat(prices("old").sizeAsLong())
-                .as("the first format encodes equal lists differently")
-                .isEqualTo(2);
+        OldData.create(
+                cluster.config(1),
+                ReplayLevels.FIRST,
+                new CatalogAction.CreateMap(MapSettings.of("old", "kryo", "kryo")),
+                putAtFirstLevel(list, List.of("1")),
+                putAtFirstLevel(equal, List.of("2")));
 
         start(1, NEW, Duration.ZERO, 1);
         await().atMost(TIMEOUT).until(() -> level(1) == NEW);
+        assertThat(prices("old").sizeAsLong())
+                .as("the first format encodes equal lists differently")
+                .isEqualTo(2);
         assertThat(prices("old").get(list)).isEqualTo(List.of("1"));
         assertThat(prices("old").getAsync(equal).get()).isEqualTo(List.of("2"));
         assertThat(prices("old").remove(list, List.of("1"))).isTrue();

@@ -9,25 +9,21 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
-import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.Schedule;
 import io.ngrid.api.ScheduleRegistration;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
-import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ScheduleFormat;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.replication.ReplicationFactory;
-import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.ScheduleView;
@@ -47,7 +43,6 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -70,7 +65,6 @@ class SchedulesTest {
 
     private final Map<String, Duration> errors = new ConcurrentHashMap<>();
     private volatile Instant now = START;
-    private int level = FeatureLevel.LATEST;
     private RunningNode node;
     private @Nullable MemoryDisk disk;
 
@@ -86,7 +80,7 @@ class SchedulesTest {
                         () -> disk != null ? disk : storage.disk(config.dataDirectory()),
                         new ThreadLanes(config.nodeId()),
                         new Random(),
-                        level,
+                        FeatureLevel.LATEST,
                         () -> now.plus(errors.getOrDefault(config.nodeId().value(), Duration.ZERO))));
         started.start();
         node = started;
@@ -265,29 +259,6 @@ class SchedulesTest {
         now = START.plus(Duration.ofHours(1));
         await().until(() -> view().lastDueMillis() > 0);
         assertThat(view().cron()).isEqualTo(second.cron());
-    }
-
-    @Test
-    void newFormsWaitForTheirLevel() {
-        level = 12;
-        cluster = new TestCluster(directory, 1, this::start).start();
-        await().until(() -> node.featureLevel() == level);
-        assertThatThrownBy(() -> declare(Schedule.of("job", "@hourly", ZoneOffset.UTC)))
-                .isInstanceOf(NotExecutedException.class)
-                .hasMessageContaining("level 12, which lacks cron macros");
-        declare(HOURLY);
-        Map<String, String> file =
-                Map.of("name", "file", "cron", "0 * * * *", "zone", "UTC", "queue", "jobs", "ordering.key", "k");
-        node.scheduler().register(ScheduleFile.read(new ConfigFile(file)), "file", false);
-
-        assertThat(at(1)).containsExactly(1L);
-        assertThat(problems()).singleElement().asString().contains("schedule file cannot run", "level 12");
-
-        level = FeatureLevel.LATEST;
-        cluster.start(1, config -> config.upgradeSettle(Duration.ZERO));
-        await().until(() -> node.featureLevel() == level);
-        declare(HOURLY);
-        assertThat(at(2)).containsExactly(2L);
     }
 
     private ScheduleView view() {
@@ -514,29 +485,5 @@ class SchedulesTest {
 
         assertThat(jobs().size()).isEqualTo(1_000);
         assertThat(problems()).singleElement().asString().contains("1000 schedules");
-    }
-
-    @Test
-    void additionsAreRefusedBelowTheirLevel() {
-        level = 11;
-        cluster = new TestCluster(directory, 1, this::start).start();
-        await().until(() -> node.featureLevel() == level);
-        DistributedMap<String, String> map = node.map("m", Codecs.string(), Codecs.string());
-        Duration hour = Duration.ofHours(1);
-        Map<String, ThrowingCallable> calls = Map.of(
-                "schedules",
-                () -> declare(HOURLY),
-                "counters",
-                () -> map.addAndGet("k", 1),
-                "counters:",
-                () -> node.atomically(map.adding("k", 1)),
-                "touch",
-                () -> map.touch("k", hour),
-                "held entries",
-                () -> map.hold("k", "v", hour));
-
-        calls.forEach((feature, call) -> assertThatThrownBy(call)
-                .isInstanceOf(NotExecutedException.class)
-                .hasMessageContaining("level 11, which lacks " + feature));
     }
 }

@@ -122,7 +122,7 @@ class StartBeforePeersTest {
 
         assertThat(step == null ? cluster.node(2).atomically(parts) : step.join())
                 .isEqualTo(AtomicResult.DONE);
-        assertThat(totals.get("key")).isEqualTo("value" + FeatureLevel.LATEST);
+        assertThat(totals.get("key")).isEqualTo("value" + FeatureLevel.OLDEST_SERVED);
         assertThat(node.queue("orders", kryo(Order.class)).poll()).isEqualTo(new Order("1"));
         assertThat(node.atomically(parts).status()).isEqualTo(AtomicResult.Status.CHANGED);
     }
@@ -150,7 +150,7 @@ class StartBeforePeersTest {
         Schedules schedules = ((Scheduler.Host) node).scheduler().admin();
         await().until(() -> !schedules.list().isEmpty());
         var unusedTime = schedules.runNow("report");
-        assertThat(node.queue("reports", LEVELS).poll(Timeouts.HANG)).isEqualTo("sales" + FeatureLevel.LATEST);
+        assertThat(node.queue("reports", LEVELS).poll(Timeouts.HANG)).isEqualTo("sales" + FeatureLevel.OLDEST_SERVED);
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.ConnectionDetail;
@@ -124,7 +123,7 @@ class CommandsTest {
                     return results.getOrDefault(
                             name,
                             switch (name) {
-                                case "allFindings" -> List.of();
+                                case "allFindings", "held", "deadLetters" -> List.of();
                                 case "olderNodes" -> "";
                                 case "figures" -> Map.of();
                                 case "damagedElements" -> new DamagedElements(0, List.of());
@@ -334,8 +333,7 @@ class CommandsTest {
     @Test
     void incompleteListOfElementsInFlightNamesTheCommandForAll() {
         HeldElement held = new HeldElement(5, "node-2", 1, 1_000);
-        results.put("status", TablesTest.status(List.of(), List.of(currentQueue()), FeatureLevel.LATEST));
-        results.put("deadLetters", List.of());
+        results.put("status", TablesTest.status(List.of(currentQueue())));
         results.put("held", List.of(held, held));
         run(new QueueInfoCommand(), "queue", ORDERS);
         assertThat(errors.size()).isZero();
@@ -365,7 +363,7 @@ class CommandsTest {
         assertThat(errors.size()).isZero();
         assertThat(run(new QueueListCommand(), "noFormat", true, "wide", true))
                 .containsPattern("\t4 *\ttrue *\t0 *\t1$");
-        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).containsPattern("Paused +\\| true$");
+        assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).containsPattern("(?m)Paused +\\| true$");
         width = 80;
         assertThat(run(new QueueListCommand())).contains("orders (paused)", "Consumers", "--wide");
         assertThat(run(new QueueInfoCommand(), "queue", ORDERS)).contains("ngrid:queue-resume orders");

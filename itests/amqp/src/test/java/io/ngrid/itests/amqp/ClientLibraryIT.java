@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ClientLibraryIT {
     private static final String OLDEST_RELEASE = "../processes/src/test/resources/level-10-8116bad9/jars";
+    private static final String PREVIOUS_RELEASE = "../processes/src/test/resources/level-14-b15f1c1af/jars";
 
     @TempDir
     Path directory;
@@ -117,20 +120,29 @@ class ClientLibraryIT {
         }
     }
 
+    @Test
+    @Tag("jms")
+    void worksWithANodeOfTheOldestSupportedRelease() throws Exception {
+        int[] ports = Ports.free(2);
+        try (Program old = node(0, classPathOf(OLDEST_RELEASE), ports)) {
+            old.awaitWhileRunning().until(() -> old.query("state").equals("LEADER"));
+            old.awaitWhileRunning().until(() -> old.query("level").equals("10"));
+            for (ClientLibrary library : ClientLibrary.values()) {
+                run(library, List.of(), Map.of(), "amqp://127.0.0.1:" + ports[1]);
+            }
+        }
+    }
+
     /** The old node keeps the cluster at its feature level, as during an upgrade. */
     @Test
     @Tag("jms")
-    void worksWithBothNodesOfAClusterThatHasOneOfTheOldestSupportedRelease() throws Exception {
-        List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(OLDEST_RELEASE));
-        ClientLibrary.testClassPath().stream()
-                .filter(entry -> !entry.getFileName().toString().matches("ngrid-(?!testkit|amqp-clients).*"))
-                .forEach(release::add);
+    void worksWithBothNodesOfAClusterThatHasOneOfThePreviousRelease() throws Exception {
         int[] ports = Ports.free(4);
-        try (Program old = node(0, release, ports);
+        try (Program old = node(0, classPathOf(PREVIOUS_RELEASE), ports);
                 Program current = node(1, ClientLibrary.testClassPath(), ports)) {
             for (Program node : List.of(old, current)) {
                 node.awaitWhileRunning().until(() -> node.query("state").matches("LEADER|FOLLOWER"));
-                node.awaitWhileRunning().until(() -> node.query("level").equals("10"));
+                node.awaitWhileRunning().until(() -> node.query("level").equals("14"));
             }
             for (ClientLibrary library : ClientLibrary.values()) {
                 run(library, List.of(), Map.of(), "amqp://127.0.0.1:" + ports[2]);
@@ -139,17 +151,29 @@ class ClientLibraryIT {
         }
     }
 
-    /** @param ports those of the two nodes, and then those of their AMQP servers */
+    private static List<Path> classPathOf(String jars) throws IOException {
+        List<Path> release = new ArrayList<>(ClientLibrary.jarsIn(jars));
+        ClientLibrary.testClassPath().stream()
+                .filter(entry -> !entry.getFileName().toString().matches("ngrid-(?!testkit|amqp-clients).*"))
+                .forEach(release::add);
+        return release;
+    }
+
+    /** @param ports those of the nodes, and then those of their AMQP servers */
     private Program node(int index, List<Path> classPath, int[] ports) throws IOException {
         String id = "node-" + (index + 1);
+        int size = ports.length / 2;
         List<String> command = Program.java(
                 classPath,
                 NodeProcess.class.getName(),
                 id,
                 String.valueOf(ports[index]),
-                "127.0.0.1:" + ports[0] + ",127.0.0.1:" + ports[1],
+                IntStream.of(ports)
+                        .limit(size)
+                        .mapToObj(port -> "127.0.0.1:" + port)
+                        .collect(Collectors.joining(",")),
                 directory.resolve(id).toString(),
-                String.valueOf(ports[2 + index]));
+                String.valueOf(ports[size + index]));
         return new Program(id, command, Map.of());
     }
 

@@ -300,16 +300,4 @@ class DestinationsTest extends ClientsOnThreeNodes {
                 .hasMessageContaining("messages are lost")
                 .hasMessageContaining("amqp:connection:forced");
     }
-
-    @Test
-    void refusesLinksAndClientIdsBelowFeatureLevelTen() throws Exception {
-        NGridNode old = Intercepted.node(node(0), "featureLevel", level -> 9);
-        String url = url(extraServer(old, config -> {}));
-        Session session = connect(url, "admin", null).createSession();
-        assertThatThrownBy(() -> session.createProducer(session.createQueue("early")))
-                .hasMessageContaining("feature level 9");
-        assertThatThrownBy(session::createTemporaryQueue).hasMessageContaining("ngrid:level-raise");
-        assertThatThrownBy(() -> connect(url, "admin", "early")).hasMessageContaining("feature level 9");
-        assertThat(settings("early")).isEmpty();
-    }
 }

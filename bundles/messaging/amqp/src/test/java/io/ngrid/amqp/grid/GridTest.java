@@ -8,7 +8,6 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.lang.reflect.Proxy;
@@ -25,8 +24,6 @@ import org.junit.jupiter.api.Timeout;
 class GridTest {
     private final Grid grid = new Grid();
     private final AtomicBoolean serving = new AtomicBoolean(true);
-    private final AtomicInteger level = new AtomicInteger(FeatureLevel.LATEST);
-    private final CompletableFuture<Boolean> replayed = new CompletableFuture<>();
     private final AtomicInteger attempts = new AtomicInteger();
 
     @AfterEach
@@ -41,8 +38,6 @@ class GridTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "equals" -> proxy == arguments[0];
                     case "gateway" -> proxy;
-                    case "featureLevel" -> level.get();
-                    case "catchUp" -> replayed.join();
                     default -> serving.get();
                 });
     }
@@ -72,19 +67,6 @@ class GridTest {
         assertThat(call).isNotDone();
         serving.set(true);
         assertThat(call.join()).isTrue();
-    }
-
-    @Test
-    void usesAnEarlierFeatureLevelOnlyOnceTheNodeHasCaughtUp() {
-        level.set(FeatureLevel.LATEST - 2);
-        grid.bind(node());
-        CompletableFuture<Integer> call = grid.blocking(GatewayNode::featureLevel);
-        assertThat(grid.serving()).isNull();
-
-        level.incrementAndGet();
-        replayed.complete(true);
-
-        assertThat(call.join()).isEqualTo(FeatureLevel.LATEST - 1);
     }
 
     @Test

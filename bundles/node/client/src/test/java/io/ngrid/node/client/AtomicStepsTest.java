@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.Versioned;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AtomicStepsTest {
@@ -31,11 +29,6 @@ class AtomicStepsTest {
     private final ClusterQueue<String> orders = grid.queue("orders");
     private final ClusterQueue<String> invoices = grid.queue("invoices", 2);
     private final ClusterMap<String, String> totals = grid.map("totals");
-
-    @BeforeEach
-    void raise() {
-        grid.raiseLevel(ReplayLevels.DELIVERIES);
-    }
 
     @AfterEach
     void close() {
@@ -70,25 +63,24 @@ class AtomicStepsTest {
     }
 
     @Test
-    void stepOfOnlyExpectationsNeedsItsLevel() {
+    void stepMayHaveOnlyExpectations() {
         totals.put("k", "1");
         List<AtomicPart> unchanged = List.of(
                 totals.expecting("absent", 0),
                 totals.expecting("k", totals.getVersioned("k").version()));
-        Action unchecked = new CompositeAction.Atomically(
-                List.of(new CompositeAction.Condition("totals", new byte[1], 0)), List.of());
-        grid.raiseLevel(ReplayLevels.EXPECTING_STEPS - 1);
-        assertThatThrownBy(() -> steps.run(null, unchanged))
-                .hasMessageContaining("lacks atomic steps that have only expectations");
-        assertThat(grid.client.write(unchecked, grid.timeoutNanos).join().result())
-                .as("the result of older releases")
-                .isEqualTo(new Result.Failed(Result.Reason.BAD_COMMAND, "an atomic step without actions"));
-
-        grid.raiseLevel(ReplayLevels.EXPECTING_STEPS);
 
         assertThat(steps.run(null, unchanged)).isEqualTo(AtomicResult.DONE);
         totals.put("k", "2");
         assertThat(steps.run(null, unchanged)).isEqualTo(new AtomicResult(AtomicResult.Status.CHANGED, 1));
+    }
+
+    @Test
+    void oldEntryWithOnlyExpectationsKeepsItsResult() {
+        Action step = new CompositeAction.Atomically(
+                List.of(new CompositeAction.Condition("totals", new byte[1], 0)), List.of());
+
+        assertThat(grid.startWithOldData(ReplayLevels.EXPECTING_STEPS - 1, step))
+                .containsExactly(new Result.Failed(Result.Reason.BAD_COMMAND, "an atomic step without actions"));
     }
 
     @Test
@@ -126,7 +118,6 @@ class AtomicStepsTest {
     @Test
     void rejectsStepsOverTheLimitsBeforeSending() {
         AtomicPart part = totals.removing("k");
-        grid.raiseLevel();
         assertThat(steps.run(null, Collections.nCopies(10_000, part)).isDone()).isTrue();
         for (int count : new int[] {0, 10_001}) {
             assertThatThrownBy(() -> steps.run(null, Collections.nCopies(count, part)))
@@ -137,15 +128,6 @@ class AtomicStepsTest {
         assertThatThrownBy(() -> steps.run(null, List.of(large, large)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("8 MiB");
-    }
-
-    @Test
-    void rejectsStepsBelowTheirFeatureLevel() {
-        try (OneNodeGrid older = new OneNodeGrid()) {
-            AtomicPart part = older.queue("q").offering("a");
-            assertThatThrownBy(() -> new AtomicSteps(older.client, older.timeoutNanos).run(null, List.of(part)))
-                    .isInstanceOf(NotExecutedException.class);
-        }
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
@@ -99,13 +98,13 @@ class ClassListsTest {
     }
 
     static IntStream levels() {
-        return IntStream.rangeClosed(ReplayLevels.FIRST, FeatureLevel.LATEST);
+        return IntStream.rangeClosed(FeatureLevel.OLDEST_SERVED, FeatureLevel.LATEST);
     }
 
     @ParameterizedTest
     @MethodSource("levels")
     void rejectsAnotherClassOrderAtEveryLevel(int level) {
-        grid.raiseLevel(level);
+        grid.startAt(level);
         ClusterQueue<Object> openedEarlier = queue(SWAPPED);
         queue(RIGHT).offer(DEBIT);
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);
@@ -151,7 +150,6 @@ class ClassListsTest {
 
     @Test
     void objectDefinedWithoutListAdoptsListOfFirstCodec() {
-        grid.raiseLevel();
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
         definitions.define(new CatalogAction.DefineQueue(bounded, false));
         definitions.define(new CatalogAction.DefineMap(MAP, false));
@@ -168,7 +166,6 @@ class ClassListsTest {
 
     @Test
     void openHandleRecordsItsListInARecreatedQueue() {
-        grid.raiseLevel();
         ClusterQueue<Object> queue = queue(RIGHT);
         queue.offer(DEBIT);
         definitions.deleteQueue("q", true);
@@ -198,7 +195,7 @@ class ClassListsTest {
     @ParameterizedTest
     @MethodSource("levels")
     void rejectsAnotherClassAtARecordedPosition(int level) {
-        grid.raiseLevel(level);
+        grid.startAt(level);
         Codec<Object> other = kryo(Charge.class, Credit.class);
         ClusterQueue<Object> openedEarlier = queue(other);
         queue(RIGHT).offer(DEBIT);
@@ -245,7 +242,6 @@ class ClassListsTest {
 
     @Test
     void nestedClassMayBeSpelledWithADot() {
-        grid.raiseLevel();
         QueueSettings dotted = QUEUE.withClasses(List.of(Debit.class.getCanonicalName()));
         queue(kryo(Debit.class, Credit[].class)).offer(DEBIT);
 
@@ -257,7 +253,6 @@ class ClassListsTest {
 
     @Test
     void arrayMayBeRecordedWithItsBinaryName() {
-        grid.raiseLevel();
         List<String> binary = List.of(Debit.class.getName(), Credit[].class.getName(), int[][].class.getName());
         Codec<Object> codec = kryo(Debit.class, Credit[].class, int[][].class);
         queue(QUEUE.withClasses(binary), codec).offer(DEBIT);
@@ -271,7 +266,6 @@ class ClassListsTest {
 
     @Test
     void queueWithDataAndNoListWarnsUntilOneIsSet() {
-        grid.raiseLevel();
         queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT));
         assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
         assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
@@ -294,7 +288,6 @@ class ClassListsTest {
 
     @Test
     void mapWithDataAndNoListWarnsUntilOneIsSet() {
-        grid.raiseLevel();
         map(Codecs.bytes(), Codecs.bytes()).put(RIGHT.forKeys().encode(DEBIT), RIGHT.encode(DEBIT));
         ClusterMap<Object, Object> wrong = map(RIGHT, SWAPPED);
         wrong.get(DEBIT);
@@ -308,19 +301,7 @@ class ClassListsTest {
     }
 
     @Test
-    void atLevelZeroSettingsSetTheList() {
-        queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT, 0));
-        ClusterQueue<Object> wrong = queue(SWAPPED);
-        wrong.peek();
-
-        assertThat(queue(QUEUE.withClasses(NAMES), RIGHT).peek()).isEqualTo(DEBIT);
-
-        assertRejected(wrong::poll);
-    }
-
-    @Test
     void changeWithoutClassesKeepsTheList() {
-        grid.raiseLevel();
         queue(RIGHT).offer(DEBIT);
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);

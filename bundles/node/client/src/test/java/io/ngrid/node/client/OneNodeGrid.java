@@ -15,6 +15,7 @@ import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.client.session.PendingCall;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
@@ -59,7 +60,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real client, proxy and state machine, with a stub leader that commits immediately. One thread runs the loop and
+ * The real client, proxy and state machine, with a stub leader that commits immediately, at the latest feature level. One thread runs the loop and
  * one the callbacks. A test can silence the leader, make it reject writes, or remove it.
  */
 public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out, AutoCloseable {
@@ -107,6 +108,7 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     public OneNodeGrid() {
         client = new EventLoopClient(NODE.node(), this, this::now, this::now, callbacks);
         callback.execute(client::enterCallbackThread);
+        run(() -> configure(FeatureLevel.LATEST));
         run(() -> proxy.onLeaderChange(LEADER, ++epoch, "", now()));
         loop.scheduleWithFixedDelay(() -> turn(this::tick), 1, 1, TimeUnit.MILLISECONDS);
     }
@@ -240,14 +242,50 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
         });
     }
 
-    /** Raises the cluster to the latest feature level. */
-    public void raiseLevel() {
-        raiseLevel(FeatureLevel.LATEST);
+    /** Replaces the new cluster with one at a served feature level. Must precede the first call. */
+    public void startAt(int level) {
+        if (level < FeatureLevel.OLDEST_SERVED) {
+            throw new AssertionError("no call is served at level " + level);
+        }
+        replaceCluster(level, () -> {});
     }
 
-    public void raiseLevel(int level) {
+    /**
+     * Replaces the new cluster with one that has executed actions at an old feature level, and has then been upgraded. Must precede the first call.
+     *
+     * @return the results of the actions
+     */
+    public List<Result> startWithOldData(int level, Action... actions) {
+        List<Result> results = new ArrayList<>();
+        replaceCluster(level, () -> {
+            UUID session = new UUID(7, 7);
+            apply(new Command.OpenSession(session, NODE, 0));
+            for (Action action : actions) {
+                Outcome outcome =
+                        apply(new Command.Execute(session, results.size() + 1, 1, List.of(), List.of(), action));
+                results.add(((Outcome.Executed) outcome).result());
+            }
+            configure(FeatureLevel.OLDEST_SERVED);
+            configure(FeatureLevel.LATEST);
+        });
+        return results;
+    }
+
+    private void replaceCluster(int level, Runnable history) {
+        run(() -> {
+            if (sentRequests.size() != 1) {
+                throw new AssertionError("the cluster is already in use: " + sentRequests);
+            }
+            state = GridState.EMPTY;
+            configure(level);
+            history.run();
+            handle(sentRequests.get(0)); // opens the proxy's session again
+        });
+    }
+
+    private void configure(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE), 0, level);
-        run(() -> applyEntry(EntryKind.CONFIGURATION, alone.encode()));
+        applyEntry(EntryKind.CONFIGURATION, alone.encode());
     }
 
     /** Advances log time. */
@@ -434,6 +472,11 @@ public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out
     @Override
     public GridState state() {
         return localState;
+    }
+
+    @Override
+    public int level() {
+        return state.level();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.message.ClientRequest;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +21,7 @@ class WriteBatcherTest {
     private static final UUID SESSION = new UUID(0, 1);
 
     private final List<Request> sent = new ArrayList<>();
-    private int level = FeatureLevel.LATEST;
-    private final WriteBatcher batches = new WriteBatcher(SizeLimits.DEFAULT, needed -> level >= needed, sent::add);
+    private final WriteBatcher batches = new WriteBatcher(SizeLimits.DEFAULT, sent::add);
     private long sequence;
 
     private Request.Write send(Action action, boolean resent, long wake) {
@@ -105,24 +103,13 @@ class WriteBatcherTest {
         assertThat(sizes()).containsExactly(1, 1, 1);
         byte[] payload = ((Request.Batch) sent.get(1)).payload();
         assertThat(CommandCodec.isShared(payload)).isTrue();
-        assertThat(((Command.Batch) CommandCodec.decode(payload, level)).isExclusive())
-                .isTrue();
+        assertThat(((Command.Batch) CommandCodec.decode(payload)).isExclusive()).isTrue();
         assertThatThrownBy(() -> CommandCodec.decode(payload, ReplayLevels.SHARED_WRITES - 1))
                 .hasMessageContaining("cannot be batched");
 
         Command two = new Command.Batch(SESSION, 1, 1, List.of(), List.of(), Command.steps(List.of(step, step)));
         assertThatThrownBy(() -> CommandCodec.decode(CommandCodec.encode(two)))
                 .hasMessageContaining("cannot be batched");
-    }
-
-    @Test
-    void largeBatchKeepsItsEncodingForOlderNodes() {
-        level = ReplayLevels.SHARED_BATCHES - 1;
-        send(offer("a", ClientRequest.LARGE_BYTES));
-        send(offer("a", 1));
-        batches.flush();
-        Request.Batch batch = (Request.Batch) sent.get(0);
-        assertThat(CommandCodec.decode(batch.payload(), level)).isEqualTo(batch.command());
     }
 
     @Test
@@ -151,14 +138,6 @@ class WriteBatcherTest {
         }
         send(offer("a", 1 << 20));
         assertThat(sizes()).containsExactly(2, 2, 1, 1);
-    }
-
-    @Test
-    void doesNotBatchBelowFeatureLevel() {
-        level = ReplayLevels.BATCHES - 1;
-        send(offer("a", 1));
-        send(offer("a", 1));
-        assertThat(sizes()).containsExactly(1, 1);
     }
 
     @Test

@@ -30,7 +30,6 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
-import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
@@ -44,7 +43,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -125,27 +123,19 @@ class ClusterLoaderTest {
     }
 
     @Test
-    void pausedQueueIsRejectedBelowItsFeatureLevel() {
-        assertThatThrownBy(() -> dryRun(ReplayLevels.ELEMENTS - 1, QUEUE.replace("}", ",'paused':true}")))
-                .hasMessageContaining("requires feature level 7");
-    }
-
-    @Test
-    void stackTracesAreOmittedAndReportedBelowTheirFeatureLevel() throws IOException {
+    void onlyDeadLettersHaveStackTracesOfLimitedSize() throws IOException {
         String traced = DEAD.replace("}", ",'stackTrace':'trace'}");
-        ClusterLoader load = dryLoad(ReplayLevels.STACK_TRACES - 1, QUEUE + traced + traced);
-        assertThat(load.notes()).singleElement().asString().contains("stack traces of its dead letters were omitted");
-        assertThat(dryLoad(ReplayLevels.STACK_TRACES, QUEUE + traced).notes()).isEmpty();
+        assertThat(dryLoad(QUEUE + traced).notes()).isEmpty();
         assertRejected(QUEUE + traced.replace("'trace'", "'" + "x".repeat(4_097) + "'"), "size of the stack trace");
         assertRejected(QUEUE + ELEMENT.replace("}", ",'stackTrace':'trace'}"), "unknown member");
     }
 
     @Test
-    void lastErrorsAreOmittedAndReportedBelowTheirFeatureLevel() throws IOException {
+    void onlyLiveElementsHaveLastErrorsOfLimitedLength() throws IOException {
         String failed = ELEMENT.replace("}", ",'attempts':1,'lastError':'timeout'}");
-        ClusterLoader load = dryLoad(ReplayLevels.DIAGNOSIS - 1, QUEUE + failed + failed);
+        ClusterLoader load = dryLoad(QUEUE + failed + failed);
         assertThat(load.counts()).isEqualTo("queue q = 2");
-        assertThat(load.notes()).singleElement().asString().contains("last errors of its elements were omitted");
+        assertThat(load.notes()).isEmpty();
         assertRejected(QUEUE + failed.replace("timeout", "x".repeat(201)), "length of the last error");
         assertRejected(QUEUE + DEAD.replace("}", ",'lastError':'timeout'}"), "cannot have a last error");
     }
@@ -175,23 +165,6 @@ class ClusterLoaderTest {
         assertThat(queue("q").poll()).isNull();
         queue("q").admin().resume();
         assertThat(queue("q").poll()).isEqualTo("a");
-    }
-
-    @Test
-    void keysHeadersAndTokensAreRejectedBelowTheirFeatureLevel() {
-        Map.of(
-                        QUEUE.replace("}", ",'dedupWindow':'PT1M'}"),
-                        "requires feature level 8",
-                        QUEUE + ELEMENT.replace("}", ",'orderingKey':'k'}"),
-                        "queue q: ordering keys and headers need feature level 8",
-                        QUEUE + ELEMENT.replace("}", ",'headers':{'h':'v'}}"),
-                        "queue q: ordering keys and headers need feature level 8",
-                        QUEUE + KEY,
-                        "queue q: deduplication keys need feature level 8",
-                        "{'lastToken':7}\n",
-                        "the fencing tokens of locks need feature level 8")
-                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(ReplayLevels.OFFER_OPTIONS - 1, lines))
-                        .hasMessageContaining(message));
     }
 
     @Test
@@ -241,8 +214,6 @@ class ClusterLoaderTest {
         restore(backup, "topic:t", null);
 
         assertThat(exported()).contains(filter, element);
-        assertThatThrownBy(() -> dryRun(ReplayLevels.PRIORITIES - 1, QUEUE + ELEMENT.replace("}", ",'attachment':''}")))
-                .hasMessageContaining("attachments of elements need feature level 10");
     }
 
     @Test
@@ -286,19 +257,6 @@ class ClusterLoaderTest {
     void deadLetterThatIsRestoredAsAnElementDoesNotExpire() throws IOException {
         restore(backupOf(QUEUE + DEAD.replace("}", ",'timeToLive':'PT1S'}")), "q.dlq", "copy");
         assertThat(exported()).contains("{'queue':'copy','element':'d','timeToLive':'PT1S','ttl':'none'}");
-    }
-
-    @Test
-    void topicsAndOptionsAreRejectedBelowTheirFeatureLevel() {
-        Map.of(
-                        TOPIC,
-                        "topic t: topics and subscriptions need feature level 10",
-                        SUBSCRIPTION,
-                        "queue t.s: topics and subscriptions need feature level 10",
-                        QUEUE + ELEMENT.replace("}", ",'priority':9}"),
-                        "queue q: priorities and times to live of elements need feature level 10")
-                .forEach((lines, message) -> assertThatThrownBy(() -> dryRun(ReplayLevels.TOPICS - 1, lines))
-                        .hasMessageContaining(message));
     }
 
     @Test
@@ -456,10 +414,8 @@ class ClusterLoaderTest {
     }
 
     @Test
-    void aLimitOnDeadLettersNeedsItsLevelAndItsDropsAreReported() throws IOException {
+    void theDropsOfALimitOnDeadLettersAreReported() throws IOException {
         String limited = QUEUE.replace("}", ",'deadLettersMax':2}");
-        assertThatThrownBy(() -> dryRun(ReplayLevels.QUEUE_OPTIONS - 1, limited))
-                .hasMessageContaining("requires feature level 12");
         assertRejected(limited.replace('2', '0'), "dead.letters.max");
 
         assertThat(load(limited + DEAD.repeat(3), false)).contains("queue q drops its oldest dead letters");
@@ -551,26 +507,17 @@ class ClusterLoaderTest {
         assertThat(SavedItems.producers(cluster.state())).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"0", "3", "5"})
-    void olderClusterLoadsPlainDataAndRejectsTheRest(int level) throws IOException {
-        assertThat(dryRun(level, QUEUE + ELEMENT + (QUEUE + ELEMENT).replace("'q'", "'q.dlq'") + MAP + ENTRY))
-                .isEqualTo("queue q = 1, queue q.dlq = 1, map m = 1");
-        for (String lines : List.of(QUEUE + DEAD, MAP + ENTRY.replace("}", ",'ttl':'PT1H'}"), PRODUCER)) {
-            assertThatThrownBy(() -> dryRun(level, lines)).hasMessageContaining("requires feature level 6");
-        }
-        assertThatThrownBy(() -> dryRun(
-                        level,
+    @Test
+    void dryRunAtTheOldestServedLevelCountsTheDataAndChecksCapacities() throws IOException {
+        assertThat(dryLoad(QUEUE + ELEMENT + DEAD + MAP + ENTRY + PRODUCER).counts())
+                .startsWith("queue q = 1, queue q.dlq = 1, map m = 1");
+        assertThatThrownBy(() -> dryLoad(
                         QUEUE.replace("}", ",'capacity':1500,'fullPolicy':'drop-oldest'}") + ELEMENT.repeat(1_501)))
                 .hasMessageContaining("too small");
     }
 
-    private String dryRun(int level, String lines) throws IOException {
-        return dryLoad(level, lines).counts();
-    }
-
-    private ClusterLoader dryLoad(int level, String lines) throws IOException {
-        GridState state = emptyAt(level);
+    private ClusterLoader dryLoad(String lines) throws IOException {
+        GridState state = emptyAt(FeatureLevel.OLDEST_SERVED);
         ClusterLoader load = new ClusterLoader(
                 state,
                 RestoreTarget.dryRun(state, new MemoryLimits(1_000, QueueBudget.UNLIMITED)),

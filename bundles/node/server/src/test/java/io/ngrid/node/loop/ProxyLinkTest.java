@@ -16,6 +16,7 @@ import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
@@ -252,6 +253,16 @@ class ProxyLinkTest {
         @Override
         public @Nullable ReplicatedGroup group() {
             return null;
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.LATEST;
+        }
+
+        @Override
+        public String olderNodes() {
+            return "";
         }
 
         @Override

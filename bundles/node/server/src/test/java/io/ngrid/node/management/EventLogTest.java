@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventLogTest {
+    /** The size of the report in {@link #noticesRoundTripAndRejectTruncation} without its optional fields. */
+    private static final int SHORT_REPORT_BYTES = 67;
+
     @Test
     void fileKeepsEntriesAndIgnoresCorruption(@TempDir Path directory) throws IOException {
         EventFile file = new EventFile(directory);
@@ -72,35 +76,49 @@ class EventLogTest {
                 new Notice.Reply(4, false, "no"))) {
             byte[] body = NoticeCodec.encode(notice);
             assertThat(NoticeCodec.decode(body)).isEqualTo(notice);
-            IntStream.range(0, body.length)
+            // A report may end after its consumers, as those of release 1.11.0 do.
+            IntStream.range(0, notice instanceof Notice.Report ? SHORT_REPORT_BYTES : body.length)
                     .forEach(length -> assertThatThrownBy(() -> NoticeCodec.decode(Arrays.copyOf(body, length)))
                             .isInstanceOf(IllegalArgumentException.class));
         }
     }
 
-    /** Releases before 1.5 stop reading after the consumers. */
+    @Test
+    void readsAReportThatEndsAfterTheConsumers() {
+        assertCompatible(
+                report(List.of()), "010000000000000001016e064c454144455200000000000000000000000000000000000000000000");
+    }
+
+    /** @param released the bytes of release 1.11.0, which omits the last fields while they have their defaults */
+    private static void assertCompatible(Notice notice, String released) {
+        byte[] shortForm = HexFormat.of().parseHex(released);
+        assertThat(NoticeCodec.decode(shortForm)).isEqualTo(notice);
+        assertThat(NoticeCodec.encode(notice)).startsWith(shortForm);
+        assertThat(NoticeCodec.decode(NoticeCodec.encode(notice))).isEqualTo(notice);
+    }
+
     @Test
     void overdueSingletonsAreAppendedToAReport() {
-        Notice without = report(List.of());
         Notice with = report(List.of(new OverdueSingleton("job", 12_000)));
 
-        assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(without));
-        assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+        assertCompatible(
+                with, "010000000000000001016e064c45414445520000000000000000000000000000000000000000000001036a6f62e05d");
     }
 
     @Test
     void countsOfRemoteConsumersAreAppendedToAReport() {
-        ConsumerReport local = new ConsumerReport("q", "n", "shop [7]", 1, Latency.NONE);
-        ConsumerReport uncounted = new ConsumerReport("q", "n", "clients", -1, Latency.NONE);
-        ConsumerReport counted = new ConsumerReport("q", "n", "clients", -1, Latency.NONE, 300);
-        for (List<OverdueSingleton> overdue :
-                List.of(List.<OverdueSingleton>of(), List.of(new OverdueSingleton("job", 1)))) {
-            Notice with = report(List.of(local, counted), overdue);
+        List<ConsumerReport> consumers = List.of(
+                new ConsumerReport("q", "n", "shop [7]", 1, Latency.NONE),
+                new ConsumerReport("q", "n", "clients", -1, Latency.NONE, 300));
 
-            assertThat(NoticeCodec.encode(with))
-                    .startsWith(NoticeCodec.encode(report(List.of(local, uncounted), overdue)));
-            assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
-        }
+        assertCompatible(
+                report(consumers, List.of()),
+                "010000000000000001016e064c45414445520000000000000000000000000000000000000000000201710873686f7020"
+                        + "5b375d010000000000017107636c69656e7473ffffffffffffffffff0100000000000000ac02");
+        assertCompatible(
+                report(consumers, List.of(new OverdueSingleton("job", 1))),
+                "010000000000000001016e064c45414445520000000000000000000000000000000000000000000201710873686f7020"
+                        + "5b375d010000000000017107636c69656e7473ffffffffffffffffff01000000000001036a6f620100ac02");
     }
 
     @Test
@@ -133,8 +151,11 @@ class EventLogTest {
                         new BackupStatus("/backup", "", -1, "full", true)),
                 1);
 
-        assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
-        assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+        assertCompatible(
+                with,
+                "010000000000000001016e064c454144455200000000000000000000000000000000000000000000000000ffffffffff"
+                        + "ffffffff01000000000102030401610506010171070101620163010164084f50455241544f52072f6261636b757000ff"
+                        + "ffffffffffffffff010466756c6c01");
     }
 
     @Test
@@ -163,8 +184,10 @@ class EventLogTest {
                         impairments),
                 1);
 
-        assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(report(List.of())));
-        assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+        assertCompatible(
+                with,
+                "010000000000000001016e064c454144455200000000000000000000000000000000000000000000000000ffffffffff"
+                        + "ffffffff0102016101620101630101648827");
     }
 
     @Test
@@ -173,8 +196,11 @@ class EventLogTest {
         Notice with = new Notice.Report(
                 plain.report(), List.of(new NodeCondition("later", true, "queue", "q", "A.", "B.", true)), 1);
 
-        assertThat(NoticeCodec.encode(with)).startsWith(NoticeCodec.encode(plain));
-        assertThat(NoticeCodec.decode(NoticeCodec.encode(with))).isEqualTo(with);
+        assertCompatible(
+                with,
+                "010000000000000001016e064c454144455200000000000000000000000000000000000000000000000000ffffffffff"
+                        + "ffffffff010000000000000000000000000000000000ffffffffffffffffff01000001056c6174657201057175657565"
+                        + "017102412e02422e01");
     }
 
     @Test

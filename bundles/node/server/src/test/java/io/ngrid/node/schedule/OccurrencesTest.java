@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Schedule.Dialect;
-import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -120,13 +119,11 @@ class OccurrencesTest {
             0 0 */32 */13 *  | 0 0 */31 */12 *
             0 0 * * 0-6/7    | 0 0 * * */7
             """)
-    void macrosAndLargeStepsNeedTheirLevel(String cron, String plain) {
+    void macrosAndLargeStepsEqualTheirPlainForms(String cron, String plain) {
         assertThat(after(of(cron, "America/Havana"), "2022-11-05").limit(50).toList())
                 .isEqualTo(after(of(plain, "America/Havana"), "2022-11-05")
                         .limit(50)
                         .toList());
-        assertThat(parse(cron).level()).isEqualTo(ReplayLevels.CRON_DIALECTS);
-        assertThat(parse(plain).level()).isEqualTo(ReplayLevels.SCHEDULES);
     }
 
     /** The hour from 02:00 occurs twice in that night. */
@@ -189,7 +186,6 @@ class OccurrencesTest {
         return new CronFields(
                 fields.text(),
                 fields.dialect(),
-                fields.level(),
                 fields.second(),
                 fields.minutes(),
                 fields.hours(),

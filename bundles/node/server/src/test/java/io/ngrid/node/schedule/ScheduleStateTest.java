@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Schedule;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ScheduleStateTest {
@@ -45,8 +45,7 @@ class ScheduleStateTest {
         for (int minute = 1; minute <= Declarations.MAX_SUPERSEDED; minute++) {
             state = state.declaredBy("a", definition(minute, "e"), NOW);
         }
-        assertThat(ScheduleState.decode("job", state.encode(FeatureLevel.LATEST)))
-                .isEqualTo(state);
+        assertThat(ScheduleState.decode("job", state.encode())).isEqualTo(state);
         assertThat(state.isNew(OLD)).isFalse();
         assertThat(state.declaredBy("a", EDITED, NOW).isNew(OLD)).isTrue();
     }
@@ -66,14 +65,23 @@ class ScheduleStateTest {
 
     /** Release 1.9.0 wrote these bytes for the same calls. */
     @Test
-    void earlierLevelKeepsTheFormatAndTheDigestsOfItsRelease() {
+    void readsTheFirstFormatWithTheDigestsOfItsRelease() {
         byte[] released = HexFormat.of()
                 .parseHex(
                         "0101630930202a202a202a202a015a044f4e4345046a6f6273055b612c625d000201618bae24abf704cc81043e9bddf1feeb"
                                 + "0801628bae24abf704cc81043e9bddf1feeb080080c5f2d78d370180c5f2d78d3780c5f2d78d37000080c5f2d78d37c0b3e0d88d37");
         ScheduleState state = shared.step(NOW + HOUR, ScheduleState.NEVER).state();
 
-        assertThat(state.encode(ReplayLevels.SCHEDULES)).isEqualTo(released);
-        assertThat(ScheduleState.decode("job", released)).isEqualTo(state.atLevel(ReplayLevels.SCHEDULES));
+        ScheduleState read = ScheduleState.decode("job", released);
+
+        // The first format has no unordered digests.
+        Declarations.Declared declared = new Declarations.Declared(OLD.digest, OLD.digest);
+        assertThat(read.declarations()).isEqualTo(new Declarations(Map.of("a", declared, "b", declared), List.of()));
+        assertThat(read)
+                .usingRecursiveComparison()
+                .withEqualsForType(Definition::equals, Definition.class)
+                .ignoringFields("declarations")
+                .isEqualTo(state);
+        assertThat(ScheduleState.decode("job", read.encode())).isEqualTo(read);
     }
 }

@@ -273,7 +273,7 @@ class DeclarationsTest {
 
     @Test
     void olderObjectGetsTheKeysThatItsLevelLacked() {
-        grid.upgradeTo(ReplayLevels.DELIVERY_LIMITS - 1);
+        grid.upgradeTo(FeatureLevel.OLDEST_SERVED - 1);
         run(QUEUE, "old");
 
         run(QUEUE, "file a 1h in.flight.max=3");

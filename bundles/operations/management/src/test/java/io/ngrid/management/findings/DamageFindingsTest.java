@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.Impairments;
@@ -54,7 +53,7 @@ class DamageFindingsTest {
     }
 
     private static Finding only(NodeReport... reports) {
-        List<Finding> found = DamageFindings.of(LEADER, FeatureLevel.LATEST, List.of(reports), List.of());
+        List<Finding> found = DamageFindings.of(LEADER, List.of(reports), List.of());
         assertThat(found).hasSize(1);
         return found.get(0);
     }
@@ -71,14 +70,10 @@ class DamageFindingsTest {
     }
 
     @Test
-    void manyLostElementsAreDeletedTogetherOnceTheyAreSetAside() {
+    void manyLostElementsAreDeletedTogether() {
         NodeReport leader = report("node-3", lost(5_000));
         assertThat(only(leader).summary()).contains("at least 100", "5000 in all queues", "9, 10, ...");
         assertThat(only(leader).advice()).endsWith("ngrid:element-delete-damaged orders");
-        assertThat(DamageFindings.of(LEADER, 12, List.of(leader), List.of())
-                        .get(0)
-                        .advice())
-                .endsWith("ngrid:element-delete orders 1");
     }
 
     @Test
@@ -91,7 +86,7 @@ class DamageFindingsTest {
     @Test
     void lostElementPointsToKeptFiles() {
         NodeReport leader = report("node-3", lost(1), new KeptFiles("kept-1", KeptFiles.Awaited.VERIFICATION));
-        List<Finding> found = DamageFindings.of(LEADER, FeatureLevel.LATEST, List.of(leader), List.of());
+        List<Finding> found = DamageFindings.of(LEADER, List.of(leader), List.of());
         assertThat(found).map(Finding::code).containsExactly("element-damaged", "files-kept");
         assertThat(found.get(0).advice()).contains("kept files of node-3");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
@@ -39,7 +38,6 @@ import io.ngrid.spi.view.Selection;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.security.PrivilegedAction;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,22 +187,6 @@ class AdministrationTest {
             view.audit(ann, "queue-offer", "mail", true, "offered");
         }
         assertThat(cluster.findEvents("delete")).isEqualTo(orders.showEvents()).contains("search-delete orders");
-    }
-
-    @Test
-    void listsDeadLettersInPagesBelowFeatureLevel7() {
-        view.answers =
-                (method, args) -> Stream.iterate((long) args[0], sequence -> sequence <= 100, sequence -> sequence + 1)
-                        .limit((int) args[1])
-                        .map(sequence -> new DeadLetter(sequence, 2, "bad\ninput", "node-2", Duration.ofMinutes(5)))
-                        .toList();
-
-        assertThat(orders.showDeadLetters(0))
-                .contains("sequence 99:")
-                .doesNotContain("sequence 100:")
-                .endsWith("more from sequence 100");
-        assertThat(orders.showDeadLetters(100))
-                .isEqualTo("sequence 100: 2 attempts, last on node-2; age 5\n    min\n    reason: bad\\ninput");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.Names;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.OfferResult;
 import io.ngrid.management.MapMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.PeerMXBean;
@@ -334,7 +335,10 @@ class NodeBeansTest {
         QueueMXBean queue = proxy("type=Queue,node=node-1,name=orders", QueueMXBean.class);
 
         view.answers = (method, args) -> switch (method) {
-            case "offer" -> new String((byte[]) args[0], StandardCharsets.UTF_8).equals("grün");
+            case "offer" ->
+                new String((byte[]) args[0], StandardCharsets.UTF_8).equals("grün")
+                        ? new OfferResult(OfferResult.Status.ADDED, 1)
+                        : new OfferResult(OfferResult.Status.FULL, -1);
             case "poll" -> utf8("grün");
             case "peek" -> null;
             default -> List.of(utf8("a"), utf8("b"));

@@ -56,7 +56,6 @@ class ContendedKeyTest {
     @ParameterizedTest
     @EnumSource
     void callersWithSeparateHandlesRarelyRepeatTheirFunctions(Update update) throws Exception {
-        grid.raiseLevel();
         grid.map("m").put("k", "0");
 
         inParallel(() -> {

@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -166,11 +165,6 @@ class KeyChecksTest {
 
     @AutoClose
     private final OneNodeGrid grid = new OneNodeGrid();
-
-    @BeforeEach
-    void raiseLevel() {
-        grid.raiseLevel();
-    }
 
     static Stream<Arguments> changedClasses() {
         return Stream.of(

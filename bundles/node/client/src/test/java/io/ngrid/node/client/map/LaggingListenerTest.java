@@ -26,9 +26,7 @@ class LaggingListenerTest {
     private int clears;
     private int removals;
 
-    LaggingListenerTest() {
-        grid.raiseLevel();
-    }
+    LaggingListenerTest() {}
 
     @AfterEach
     void close() {

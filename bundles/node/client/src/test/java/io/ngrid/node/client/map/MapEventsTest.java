@@ -45,9 +45,7 @@ class MapEventsTest {
         }
     };
 
-    MapEventsTest() {
-        grid.raiseLevel();
-    }
+    MapEventsTest() {}
 
     @AfterEach
     void close() {

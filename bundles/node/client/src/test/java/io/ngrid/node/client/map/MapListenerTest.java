@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.state.GridState;
@@ -80,7 +82,6 @@ class MapListenerTest {
 
     @Test
     void resumesFromIndex() throws InterruptedException {
-        grid.raiseLevel(ReplayLevels.DELIVERIES);
         map.put("a", "1");
         map.put("b", "1");
         long index;
@@ -101,13 +102,19 @@ class MapListenerTest {
     }
 
     @Test
-    void resumingBelowFeatureLevelReplaysWholeMap() throws InterruptedException {
-        map.put("a", "1");
-        map.put("b", "1");
-        map.remove("b");
-        try (MapSubscription subscription = map.addListener(listener, 3)) {
+    void resumingFromBeforeTheHistoryBeganReplaysWholeMap() throws InterruptedException {
+        byte[] one = {'1'};
+        grid.startWithOldData(
+                ReplayLevels.DELIVERIES - 1,
+                new CatalogAction.CreateMap(MapSettings.of(map.name(), "string", "string")),
+                new MapAction.Put(map.name(), new byte[] {'a'}, one, MapAction.Condition.ALWAYS, 0),
+                new MapAction.Put(map.name(), new byte[] {'b'}, one, MapAction.Condition.ALWAYS, 0),
+                new MapAction.Remove(map.name(), new byte[] {'b'}, null));
+        long index = map.getVersioned("a").version();
+
+        try (MapSubscription subscription = map.addListener(listener, index)) {
             awaitEvents("clear", "a=1");
-            await().until(() -> subscription.index() > 3);
+            await().until(() -> subscription.index() > index);
         }
     }
 
@@ -142,7 +149,6 @@ class MapListenerTest {
 
     @Test
     void indexAheadOfTheClusterResets() throws InterruptedException {
-        grid.raiseLevel();
         map.put("a", "1");
         MapSubscription subscription = map.addListener(listener, 1_000);
         map.put("b", "1");
@@ -152,7 +158,6 @@ class MapListenerTest {
 
     @Test
     void indexAheadOfALaggingNodeDoesNotReset() throws InterruptedException {
-        grid.raiseLevel();
         map.put("a", "1");
         GridState old = grid.state();
         map.put("b", "1");
@@ -164,7 +169,6 @@ class MapListenerTest {
 
     @Test
     void indexResetsOnceALaggingNodeHasAppliedALoad() throws InterruptedException {
-        grid.raiseLevel();
         map.put("a", "1");
         GridState old = grid.state();
         SavedEntry saved = new SavedEntry(new byte[] {'b'}, new byte[] {'1'}, RestoreAction.NO_TTL);
@@ -181,7 +185,6 @@ class MapListenerTest {
 
     @Test
     void changesThatALaggingNodeHasYetToApplyAreNotNew() throws InterruptedException {
-        grid.raiseLevel();
         map.put("a", "1");
         GridState old = grid.state();
         map.put("b", "1");
@@ -196,7 +199,6 @@ class MapListenerTest {
 
     @Test
     void logReplayAfterReopeningIsNotDelivered() throws InterruptedException {
-        grid.raiseLevel();
         map.addListener(listener);
         map.put("a", "1");
         GridState checkpoint = grid.state();
@@ -209,7 +211,6 @@ class MapListenerTest {
 
     @Test
     void positionResumesOnlyInItsOwnCluster() throws InterruptedException {
-        grid.raiseLevel();
         map.put("a", "1");
         MapPosition stored;
         try (MapSubscription subscription = map.addListener(listener)) {
@@ -244,7 +245,6 @@ class MapListenerTest {
 
     @Test
     void missedDeletionIsDelivered() throws InterruptedException {
-        grid.raiseLevel();
         map.put("a", "1");
         long index = grid.state().appliedIndex();
         grid.client

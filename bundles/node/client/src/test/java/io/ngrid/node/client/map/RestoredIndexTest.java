@@ -34,7 +34,6 @@ class RestoredIndexTest {
     @BeforeEach
     void save() {
         try (OneNodeGrid grid = new OneNodeGrid()) {
-            grid.raiseLevel();
             grid.map("m").put("a", "1");
             saved = grid.state();
         }

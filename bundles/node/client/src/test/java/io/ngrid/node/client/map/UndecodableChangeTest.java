@@ -65,9 +65,7 @@ class UndecodableChangeTest {
         }
     };
 
-    UndecodableChangeTest() {
-        grid.raiseLevel();
-    }
+    UndecodableChangeTest() {}
 
     @AfterEach
     void close() {

@@ -8,7 +8,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.spi.ReplayLevels;
+import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -46,7 +46,6 @@ class UpdateExpiryTest {
     @ParameterizedTest
     @MethodSource("updates")
     void anUpdateKeepsTheDeadline(Update update) {
-        grid.raiseLevel();
 
         updateAfterNineMinutes(update);
 
@@ -56,7 +55,6 @@ class UpdateExpiryTest {
     @ParameterizedTest
     @MethodSource("updates")
     void theTtlOfTheMapStartsAgain(Update update) {
-        grid.raiseLevel();
         new CatalogClient(grid.client, grid.timeoutNanos)
                 .define(new CatalogAction.DefineMap(
                         MapSettings.of("m", "string", "string").withTtl(TTL), false));
@@ -71,7 +69,7 @@ class UpdateExpiryTest {
     @ParameterizedTest
     @MethodSource("updates")
     void anEarlierLevelMakesTheEntryPermanentAsItsOtherNodesDo(Update update) {
-        grid.raiseLevel(ReplayLevels.DELIVERY_LIMITS);
+        grid.startAt(FeatureLevel.KEPT_EXPIRY - 1);
 
         updateAfterNineMinutes(update);
 
@@ -80,7 +78,6 @@ class UpdateExpiryTest {
 
     @Test
     void aPlainPutMakesTheEntryPermanent() {
-        grid.raiseLevel();
 
         updateAfterNineMinutes(updated -> updated.put("k", "new"));
 

@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +14,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every polled element either reaches its caller or becomes a dead letter. */
 class AbandonedPollsTest {
@@ -29,8 +25,7 @@ class AbandonedPollsTest {
         grid.close();
     }
 
-    private void fill(int level) {
-        grid.raiseLevel(level);
+    private void fill() {
         queue.offerAll(List.of("a", "b", "c"));
     }
 
@@ -51,7 +46,7 @@ class AbandonedPollsTest {
 
     @Test
     void sentPollCannotBeCancelled() {
-        fill(FeatureLevel.LATEST);
+        fill();
         var one = inFlight(queue::pollAsync);
         var batch = queue.pollBatchAsync(2);
         assertThat(one.cancel(true)).isFalse();
@@ -61,10 +56,9 @@ class AbandonedPollsTest {
         assertThat(batch.join()).containsExactly("b", "c");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ReplayLevels.DELIVERIES - 1, FeatureLevel.LATEST})
-    void elementsArrivingAfterOrTimeoutBecomeDeadLetters(int level) {
-        fill(level);
+    @Test
+    void elementsArrivingAfterOrTimeoutBecomeDeadLetters() {
+        fill();
         var batch = inFlight(() -> queue.pollBatchAsync(2)).orTimeout(1, TimeUnit.MILLISECONDS);
         assertThatThrownBy(batch::join).hasCauseInstanceOf(TimeoutException.class);
         assertQueueAfterRedrive("c", "a", "b");
@@ -72,7 +66,7 @@ class AbandonedPollsTest {
 
     @Test
     void unclaimedDeadLetterStaysDeadLetter() throws Exception {
-        fill(FeatureLevel.LATEST);
+        fill();
         queue.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow().reject("no");
         ClusterQueue<String> letters = grid.queue("q.dlq");
         assertThat(letters).containsExactly("a");
@@ -82,7 +76,7 @@ class AbandonedPollsTest {
 
     @Test
     void pollTimingOutBeforeItIsSentRemovesNothing() {
-        fill(FeatureLevel.LATEST);
+        fill();
         grid.loseLeader();
         queue.pollAsync().completeExceptionally(new TimeoutException());
         grid.restoreLeader();
@@ -90,7 +84,7 @@ class AbandonedPollsTest {
     }
 
     private void timeOutBlockingPoll() {
-        fill(FeatureLevel.LATEST);
+        fill();
         grid.silence(true);
         grid.expireUnansweredCalls(true);
         assertThatThrownBy(queue::poll).isInstanceOf(OperationTimeoutException.class);

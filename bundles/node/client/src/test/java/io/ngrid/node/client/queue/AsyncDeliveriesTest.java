@@ -22,7 +22,7 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.ReplayLevels;
+import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +45,6 @@ class AsyncDeliveriesTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel();
         queue.clear();
     }
 
@@ -245,12 +244,14 @@ class AsyncDeliveriesTest {
     }
 
     @Test
-    void needsOnlyTheFeatureLevelOfDeliveries() {
+    void worksAtTheOldestServedLevel() {
         try (OneNodeGrid older = new OneNodeGrid()) {
-            older.raiseLevel(ReplayLevels.DELIVERIES);
+            older.startAt(FeatureLevel.OLDEST_SERVED);
             ClusterQueue<String> jobs = older.queue("jobs");
             jobs.offer("a");
+
             List<Delivery<String>> held = jobs.receiveAsync(1, ZERO, LEASE).join();
+
             assertThat(jobs.extendAllAsync(held, LEASE).join()).isEmpty();
             assertThat(jobs.releaseAllAsync(held).join()).isEmpty();
             assertThat(jobs.nackAllAsync(held, ZERO, "").join()).isEqualTo(held).hasSize(1);

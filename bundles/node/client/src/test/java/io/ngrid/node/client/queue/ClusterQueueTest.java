@@ -22,6 +22,7 @@ import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
@@ -44,6 +45,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterQueueTest {
     private final OneNodeGrid grid = new OneNodeGrid();
@@ -174,7 +177,6 @@ class ClusterQueueTest {
     @Test
     void handleSurvivesDeletionAndRecreation() throws Exception {
         CatalogClient definitions = new CatalogClient(grid.client, grid.timeoutNanos);
-        grid.raiseLevel();
         queue.offer("a");
         assertThatThrownBy(() -> definitions.deleteQueue(queue.name(), false))
                 .isInstanceOf(NotExecutedException.class)
@@ -206,15 +208,40 @@ class ClusterQueueTest {
 
     @Test
     void redriveDoesNotCreateLegacyDeadLetterQueue() {
-        grid.raiseLevel(ReplayLevels.BATCHES); // from the next level on, every queue has a dead-letter queue
-        queue.offer("a");
+        grid.startWithOldData(ReplayLevels.DELIVERIES - 1, creation("q", "string"), creation("q.dlq", "bytes"));
+        new CatalogClient(grid.client, grid.timeoutNanos).deleteQueue("q.dlq", false);
+
         assertThat(queue.redrive(10)).isZero();
-        assertThat(grid.state().queues().keySet()).containsExactly(queue.name());
+        assertThat(grid.state().queues().keySet()).doesNotContain("q.dlq");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 128})
+    void legacyDeadLettersAreRedrivenAndDeletedWithTheirQueue(int nameLength) {
+        String name = "n".repeat(nameLength);
+        String legacy = CatalogClient.legacyDeadLetterQueue(name);
+        grid.startWithOldData(
+                ReplayLevels.DELIVERIES - 1,
+                creation(name, "string"),
+                creation(legacy, "bytes"),
+                new QueueAction.Offer(legacy, List.of(bytes("bad 1"), bytes("bad 2"))));
+        ClusterQueue<String> upgraded = grid.queue(name);
+
+        assertThat(upgraded.redrive(1)).isEqualTo(1);
+        assertThat(upgraded.redrive(10)).isEqualTo(1);
+        assertThat(upgraded.redrive(10)).isZero();
+        assertThat(upgraded.pollBatch(10)).containsExactly("bad 1", "bad 2");
+
+        new CatalogClient(grid.client, grid.timeoutNanos).deleteQueue(name, false);
+        assertThat(grid.state().queues().keySet()).doesNotContain(name, legacy);
+    }
+
+    private static CatalogAction creation(String name, String codec) {
+        return new CatalogAction.CreateQueue(QueueSettings.of(name, codec));
     }
 
     @Test
     void waitingCallFailsWhenQueueIsDeleted() throws Exception {
-        grid.raiseLevel();
         queue.offer("a");
         queue.poll();
         CompletableFuture<String> waiting = CompletableFuture.supplyAsync(() -> {
@@ -488,14 +515,13 @@ class ClusterQueueTest {
             throw new IllegalArgumentException("invalid element");
         });
         queue.offerAll(List.of("bad 1", "b", "bad 2", "d"));
-        assertThatThrownBy(reader::poll).hasMessageContaining("invalid element; kept in queue q.dlq");
+        assertThatThrownBy(reader::poll).hasMessageContaining("invalid element; kept among the dead letters of q");
         assertThat(reader.poll()).as("the next poll gets the next element").isEqualTo("b");
         assertThatThrownBy(() -> reader.pollBatchAsync(5).get())
                 .hasCauseInstanceOf(CodecException.class)
-                .hasMessageContaining("kept in queue q.dlq");
-        assertThat(grid.bytesQueue("q.dlq")).containsExactly(bytes("bad 1"), bytes("bad 2"));
+                .hasMessageContaining("kept among the dead letters of q");
+        assertThat(grid.queue("q.dlq")).containsExactly("bad 1", "bad 2");
 
-        grid.raiseLevel();
         assertThat(reader.redrive(1)).isEqualTo(1);
         assertThat(reader.redrive(10)).isEqualTo(1);
         assertThat(reader.redrive(10)).isZero();
@@ -537,7 +563,7 @@ class ClusterQueueTest {
             assertThatThrownBy(() -> reader.pollBatch(10))
                     .isInstanceOfSatisfying(
                             CodecException.class, e -> assertThat(e.decoded()).isEqualTo(List.of("a1", "a3")));
-            assertThat(grid.bytesQueue("q.dlq").pollBatch(10)).containsExactly(bytes("x2"), bytes("x4"));
+            assertThat(grid.queue("q.dlq").pollBatch(10)).containsExactly("x2", "x4");
         }
     }
 
@@ -558,9 +584,8 @@ class ClusterQueueTest {
                     (worker, listener) -> {},
                     Application.UNTRACKED);
             grid.queue(longest + end, 10).offer("bad " + end);
-            assertThatThrownBy(longNamed::poll).hasMessageContaining("kept in queue nnn");
+            assertThatThrownBy(longNamed::poll).hasMessageContaining("kept among the dead letters of nnn");
         }
-        grid.raiseLevel();
         assertThat(grid.queue(longest + "1", 10).redrive(10)).isEqualTo(1);
         assertThat(grid.queue(longest + "1", 10).poll()).isEqualTo("bad 1");
     }
@@ -585,19 +610,12 @@ class ClusterQueueTest {
     }
 
     @Test
-    void rejectsRedriveBelowItsFeatureLevel() {
-        assertThatThrownBy(() -> queue.redrive(1))
-                .isInstanceOf(NotExecutedException.class)
-                .hasMessageContaining("upgrade them");
-    }
-
-    @Test
     void exceptionCarriesBytesThatCannotBeStored() {
-        grid.queue("q.dlq").offer("an unrelated queue");
         ClusterQueue<String> reader = reader(() -> {
             throw new IllegalArgumentException("invalid element");
         });
         queue.offer("bad");
+        grid.fillDisk();
         assertThatThrownBy(reader::poll)
                 .hasMessageContaining("in this exception only")
                 .isInstanceOfSatisfying(

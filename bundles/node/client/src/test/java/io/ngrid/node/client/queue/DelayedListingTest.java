@@ -8,17 +8,13 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 class DelayedListingTest {
-    @ParameterizedTest
-    @ValueSource(ints = {ReplayLevels.DIAGNOSIS - 1, ReplayLevels.DIAGNOSIS})
-    void blockedAndScheduledElementsAreListedApartWithQueriesThatTheLeaderKnows(int level) {
+    @Test
+    void blockedAndScheduledElementsAreListedApart() {
         try (OneNodeGrid grid = new OneNodeGrid()) {
-            grid.raiseLevel(level);
             ClusterQueue<String> queue = grid.queue("jobs");
             for (int i = 0; i < 3; i++) {
                 queue.offer("keyed", OfferOptions.NONE.withOrderingKey("a"));
@@ -34,12 +30,9 @@ class DelayedListingTest {
                     .extracting(QueueElement::sequence)
                     .containsExactly(2L, 4L, 6L);
 
-            boolean current = level == ReplayLevels.DIAGNOSIS;
-            assertThat(second.elements().get(0).blockedBy().orElse(0)).isEqualTo(current ? 1 : 0);
-            assertThat(grid.sentRequests.stream()
-                            .anyMatch(request ->
-                                    request instanceof Request.Read read && read.query() instanceof Query.Delayed))
-                    .isEqualTo(current);
+            assertThat(second.elements().get(0).blockedBy()).hasValue(1);
+            assertThat(grid.requests())
+                    .anyMatch(request -> request instanceof Request.Read read && read.query() instanceof Query.Delayed);
         }
     }
 }

@@ -8,7 +8,6 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliverySettings;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.OutcomeUnknownException;
@@ -16,7 +15,6 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
-import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +23,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DeliveriesTest {
@@ -35,11 +32,6 @@ class DeliveriesTest {
 
     private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
-
-    @BeforeEach
-    void raise() {
-        grid.raiseLevel(ReplayLevels.DELIVERIES);
-    }
 
     @AfterEach
     void close() {
@@ -278,7 +270,6 @@ class DeliveriesTest {
 
     @Test
     void badElementsDoNotDelayAGoodOneWithTheirOrderingKey() throws Exception {
-        grid.raiseLevel();
         OfferOptions key = OfferOptions.NONE.withOrderingKey("customer");
         for (int bad : new int[] {35, 150}) {
             for (int i = 0; i < bad; i++) {
@@ -351,29 +342,5 @@ class DeliveriesTest {
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> queue.offerAll(List.of(), id.next().next()))
                 .isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @Test
-    void rejectsDeliveryFeaturesBelowTheirFeatureLevel() {
-        try (OneNodeGrid older = new OneNodeGrid()) {
-            ClusterQueue<String> oldQueue = older.queue("q");
-            assertThatThrownBy(() -> oldQueue.receive(NONE, LEASE))
-                    .isInstanceOf(NotExecutedException.class)
-                    .hasMessageContaining("upgrade");
-            assertThatThrownBy(() -> oldQueue.offerDelayed("a", LEASE)).isInstanceOf(NotExecutedException.class);
-            assertThatThrownBy(() -> oldQueue.offer("a", new OperationId("shop", 1)))
-                    .isInstanceOf(NotExecutedException.class);
-            assertThatThrownBy(() -> oldQueue.deadLetters(0, 1)).isInstanceOf(NotExecutedException.class);
-            ClusterQueue<String> configured = new ClusterQueue<>(
-                    OneNodeGrid.settings("set", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2)),
-                    Codecs.string(),
-                    older.client,
-                    older.timeoutNanos,
-                    (worker, listener) -> {},
-                    Application.UNTRACKED);
-            assertThat(configured.offer("a"))
-                    .as("an unsupported setting is ignored")
-                    .isTrue();
-        }
     }
 }

@@ -40,7 +40,6 @@ class DeliveryLeaseTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel();
         queue.clear();
     }
 

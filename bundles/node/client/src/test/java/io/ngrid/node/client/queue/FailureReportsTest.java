@@ -18,8 +18,6 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -45,8 +43,7 @@ class FailureReportsTest {
         grid.close();
     }
 
-    private ClusterQueue<String> queue(int level, int maxDeliveries, Codec<String> codec) {
-        grid.raiseLevel(level);
+    private ClusterQueue<String> queue(int maxDeliveries, Codec<String> codec) {
         return new ClusterQueue<>(
                 QueueSettings.of("q", codec.name()).with(DeliverySettings.UNSET.withMaxDeliveries(maxDeliveries)),
                 codec,
@@ -90,7 +87,7 @@ class FailureReportsTest {
 
     @Test
     void onlyTheLastAttemptSendsItsTrace() {
-        ClusterQueue<String> queue = queue(FeatureLevel.LATEST, 3, Codecs.string());
+        ClusterQueue<String> queue = queue(3, Codecs.string());
         queue.offer("a");
         consumeUntilDead(queue, QUICK, FailureReportsTest::fail);
         assertThat(sent()).containsExactly(false, false, true);
@@ -106,16 +103,8 @@ class FailureReportsTest {
     }
 
     @Test
-    void anOlderClusterGetsNoTrace() {
-        ClusterQueue<String> queue = queue(ReplayLevels.STACK_TRACES - 1, 1, Codecs.string());
-        queue.offer("a");
-        consumeUntilDead(queue, QUICK, FailureReportsTest::fail);
-        assertThat(sent()).containsExactly(false);
-    }
-
-    @Test
     void aFailureAfterTheTimeToLiveIsTheLastOne() {
-        ClusterQueue<String> queue = queue(FeatureLevel.LATEST, 20, Codecs.string());
+        ClusterQueue<String> queue = queue(20, Codecs.string());
         queue.offer("a", OfferOptions.NONE.withTimeToLive(Duration.ofMinutes(5)));
         Duration hour = Duration.ofHours(1);
         consumeUntilDead(queue, new ConsumerSettings(1, 0, hour, hour), element -> {
@@ -128,7 +117,7 @@ class FailureReportsTest {
 
     @Test
     void aTimeoutShowsWhereTheListenerWas() {
-        ClusterQueue<String> queue = queue(FeatureLevel.LATEST, 1, Codecs.string());
+        ClusterQueue<String> queue = queue(1, Codecs.string());
         queue.offer("a");
         Duration second = Duration.ofSeconds(1);
         consumers.add(QueueConsumer.start(
@@ -140,7 +129,7 @@ class FailureReportsTest {
 
     @Test
     void aFullDiskCostsOnlyTheTrace() {
-        ClusterQueue<String> queue = queue(FeatureLevel.LATEST, 1, Codecs.string());
+        ClusterQueue<String> queue = queue(1, Codecs.string());
         queue.offer("a");
         grid.fillDisk();
         consumeUntilDead(queue, QUICK, FailureReportsTest::fail);
@@ -152,7 +141,7 @@ class FailureReportsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anUndecodableElementKeepsTheTraceOfItsCodecUnlessTheDiskIsFull(boolean full) {
-        ClusterQueue<String> queue = queue(FeatureLevel.LATEST, 20, new Codec<>() {
+        ClusterQueue<String> queue = queue(20, new Codec<>() {
             @Override
             public String name() {
                 return "broken";

@@ -9,10 +9,10 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.OneNodeGrid;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -75,7 +75,6 @@ class QueueBulkOperationsTest {
 
     @Test
     void iteratorReachesLastElementAcrossGaps() {
-        grid.raiseLevel();
         for (String element : numbers(150)) {
             queue.offer(element);
             queue.offerDelayed("delayed", Duration.ofHours(1));
@@ -122,10 +121,8 @@ class QueueBulkOperationsTest {
         return rejected;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ReplayLevels.DELIVERIES, FeatureLevel.LATEST})
-    void redriveTerminatesWhenWorkerRejectsElementsAgain(int level) {
-        grid.raiseLevel(level);
+    @Test
+    void redriveTerminatesWhenWorkerRejectsElementsAgain() {
         queue.offerAll(numbers(1_100));
         rejectAll();
         List<String> redriven = new ArrayList<>();
@@ -133,14 +130,11 @@ class QueueBulkOperationsTest {
                 .redrive(3_000);
         redriven.addAll(queue);
         assertThat(count).isEqualTo(1_100);
-        if (level == FeatureLevel.LATEST) {
-            assertThat(redriven).isEqualTo(numbers(1_100));
-        }
+        assertThat(redriven).isEqualTo(numbers(1_100));
     }
 
     @Test
     void redriveOmitsDeadLettersAddedBetweenPages() throws Exception {
-        grid.raiseLevel();
         queue.offerAll(numbers(1_001));
         rejectAll();
         queue.offer("later");
@@ -160,10 +154,7 @@ class QueueBulkOperationsTest {
 
     @Test
     void legacyRedriveOmitsLaterDeadLetters() {
-        grid.raiseLevel(ReplayLevels.DELIVERIES - 1);
-        queue.clear();
-        ClusterQueue<byte[]> letters = grid.bytesQueue("q.dlq");
-        letters.offer(new byte[] {'a'});
+        ClusterQueue<byte[]> letters = startWithLegacyDeadLetter();
         assertThat(interleaved(QueueAction.Move.class, () -> letters.offer(new byte[] {'b'}))
                         .redrive(10))
                 .isEqualTo(1);
@@ -180,15 +171,19 @@ class QueueBulkOperationsTest {
 
     @Test
     void legacyDeadLettersAreRedrivenInTheOrderOfTheirSequences() {
-        try (OneNodeGrid upgraded = new OneNodeGrid()) {
-            ClusterQueue<String> jobs = upgraded.queue("jobs");
-            ClusterQueue<byte[]> legacy = upgraded.bytesQueue("jobs.dlq");
-            jobs.clear();
-            legacy.offer(new byte[] {'a'});
-            upgraded.raiseLevel();
-            legacy.offer(new byte[] {'b'}, OfferOptions.NONE.withPriority(9));
-            assertThat(jobs.redrive(10)).isEqualTo(2);
-            assertThat(jobs).containsExactly("a", "b");
-        }
+        startWithLegacyDeadLetter().offer(new byte[] {'b'}, OfferOptions.NONE.withPriority(9));
+
+        assertThat(queue.redrive(10)).isEqualTo(2);
+        assertThat(queue).containsExactly("a", "b");
+    }
+
+    /** Returns the ordinary queue in which an old cluster has stored the dead letter {@code a}. */
+    private ClusterQueue<byte[]> startWithLegacyDeadLetter() {
+        grid.startWithOldData(
+                ReplayLevels.DELIVERIES - 1,
+                new CatalogAction.CreateQueue(QueueSettings.of("q", "string")),
+                new CatalogAction.CreateQueue(QueueSettings.of("q.dlq", "bytes")),
+                new QueueAction.Offer("q.dlq", List.of(new byte[] {'a'})));
+        return grid.bytesQueue("q.dlq");
     }
 }

@@ -66,7 +66,6 @@ class QueueDrainTest {
     @ParameterizedTest
     @ValueSource(ints = {3, QueueDrain.BATCH + 100})
     void takesElementsThatWaitForTheirOrderingKey(int count) {
-        grid.raiseLevel();
         List<String> offered =
                 IntStream.range(0, count).mapToObj(String::valueOf).toList();
         for (int i = 0; i < count; i++) {
@@ -123,7 +122,6 @@ class QueueDrainTest {
 
     @Test
     void theRestReturnsToItsPlaceIfTheTargetThrows() {
-        grid.raiseLevel();
         fillForOnePoll("1", "2", "no", "4");
         List<String> target = rejecting(() -> queue.addAll(List.of("5", "6")));
 
@@ -138,7 +136,6 @@ class QueueDrainTest {
     /** Other JVM languages do not declare checked exceptions. */
     @Test
     void theRestReturnsAfterACheckedException() {
-        grid.raiseLevel();
         fillForOnePoll("1", "no", "3");
 
         DrainException failure =
@@ -155,7 +152,6 @@ class QueueDrainTest {
 
     @Test
     void theRestReturnsAfterALeaderChange() {
-        grid.raiseLevel();
         fillForOnePoll("1", "no", "3");
 
         DrainException failure = failedDrain(rejecting(() -> {
@@ -169,7 +165,6 @@ class QueueDrainTest {
 
     @Test
     void theRestReturnsFromAnotherDistributedQueueThatRefusesIt() {
-        grid.raiseLevel();
         List<String> offered =
                 IntStream.range(0, 3_000).mapToObj(Integer::toString).toList();
         queue.addAll(offered);
@@ -189,7 +184,6 @@ class QueueDrainTest {
     /** The node cannot keep the result of the poll without stopping its other writes. */
     @Test
     void theRestBecomesDeadLettersIfTheTargetOutlastsTheWindowOfWrites() {
-        grid.raiseLevel();
         fillForOnePoll("1", "no", "3");
         ClusterQueue<String> other = grid.queue("other");
 
@@ -204,7 +198,6 @@ class QueueDrainTest {
 
     @Test
     void exceptionCarriesTheRestIfTheClusterIsUnavailable() {
-        grid.raiseLevel();
         fillForOnePoll("1", "no", "3");
 
         DrainException failure = failedDrain(rejecting(() -> {
@@ -218,7 +211,6 @@ class QueueDrainTest {
 
     @Test
     void aCompletedDrainLetsTheClusterReleaseItsElements() {
-        grid.raiseLevel();
         fillForOnePoll("1", "2");
         queue.drainTo(new ArrayList<>());
 
@@ -230,7 +222,7 @@ class QueueDrainTest {
 
     @Test
     void exceptionCarriesTheRestBelowTheFeatureLevel() {
-        grid.raiseLevel(FeatureLevel.KEPT_PLACES - 1);
+        grid.startAt(FeatureLevel.KEPT_PLACES - 1);
         fillForOnePoll("1", "2", "no", "4");
         List<String> rejecting = rejecting(() -> {});
         assertThatThrownBy(() -> queue.drainTo(rejecting))
@@ -246,7 +238,7 @@ class QueueDrainTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void exceptionAlsoReportsUndecodableElements(boolean returns) {
-        grid.raiseLevel(returns ? FeatureLevel.KEPT_PLACES : FeatureLevel.KEPT_PLACES - 1);
+        grid.startAt(returns ? FeatureLevel.KEPT_PLACES : FeatureLevel.KEPT_PLACES - 1);
         queue.addAll(List.of("bad", "b"));
         Codec<String> reader = new Codec<>() {
             @Override

@@ -16,8 +16,6 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +47,6 @@ class WithheldElementsTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel(ReplayLevels.DELIVERIES);
         queue.clear();
     }
 
@@ -98,10 +95,8 @@ class WithheldElementsTest {
         assertThat(started.subList(0, started.size() - 1)).containsExactly(expected);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ReplayLevels.DELIVERIES, FeatureLevel.LATEST})
-    void purgedElementsDoNotStart(int level) {
-        grid.raiseLevel(level);
+    @Test
+    void purgedElementsDoNotStart() {
         prefetch();
         queue.clear();
         assertStartsBeforeNewElement("a1");
@@ -109,7 +104,6 @@ class WithheldElementsTest {
 
     @Test
     void elementsOfADeletedQueueDoNotStart() {
-        grid.raiseLevel();
         prefetch();
         write(new CatalogAction.DeleteQueue("jobs", "jobs.dlq", true));
         write(new CatalogAction.DefineQueue(QueueSettings.of("jobs", "string"), false));
@@ -118,7 +112,6 @@ class WithheldElementsTest {
 
     @Test
     void deletedElementDoesNotStart() {
-        grid.raiseLevel();
         prefetch();
         queue.admin().delete(2);
         assertStartsBeforeNewElement("a1", "c1");
@@ -126,7 +119,6 @@ class WithheldElementsTest {
 
     @Test
     void movedElementDoesNotStart() {
-        grid.raiseLevel();
         grid.queue("other").clear();
         prefetch();
         queue.admin().move(3, "other");
@@ -135,7 +127,6 @@ class WithheldElementsTest {
 
     @Test
     void pauseReturnsPrefetchedElementsUncountedAndInOrder() {
-        grid.raiseLevel();
         prefetch();
         queue.admin().pause();
         gate.complete(true);
@@ -148,7 +139,6 @@ class WithheldElementsTest {
 
     @Test
     void pauseRestoresTheOrderOfAKeyWhileTheHandlerIsBusy() throws Exception {
-        grid.raiseLevel();
         OfferOptions key = OfferOptions.NONE.withOrderingKey("key");
         queue.offer("first", key);
         queue.receive(Duration.ZERO, LEASE).orElseThrow().reject("by mistake");
@@ -169,10 +159,8 @@ class WithheldElementsTest {
         assertThat(started).containsExactly("slow1", "first1", "second1");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ReplayLevels.DELIVERIES, FeatureLevel.LATEST})
-    void expiredElementsAreDroppedLikeReadyOnes(int level) {
-        grid.raiseLevel(level);
+    @Test
+    void expiredElementsAreDroppedLikeReadyOnes() {
         set(DeliverySettings.UNSET.withElementTtl(TTL));
         prefetch();
         grid.advanceLogTime(TTL.multipliedBy(2));
@@ -184,7 +172,6 @@ class WithheldElementsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void elementDoesNotStartAfterItsOwnTimeToLive(boolean entryMarksTheTime) {
-        grid.raiseLevel();
         queue.offerAll(
                 THREE, element -> element.equals("b") ? OfferOptions.NONE.withTimeToLive(TTL) : OfferOptions.NONE);
         consume(2);
@@ -205,7 +192,6 @@ class WithheldElementsTest {
 
     @Test
     void onlyPrefetchedElementsPrecedeALaterOneWithAHigherPriority() {
-        grid.raiseLevel();
         prefetch();
         queue.offer("d");
         queue.offer("urgent", OfferOptions.NONE.withPriority(9));
@@ -238,7 +224,6 @@ class WithheldElementsTest {
 
     @Test
     void cutOffWorkerStartsNothingAfterItsLeaseAndKeepsTheOrderOfKeys() {
-        grid.raiseLevel();
         for (String element : List.of("a", "b", "c", "A", "B", "C")) {
             String key = String.valueOf(Character.toLowerCase(element.charAt(0)));
             queue.offer(element, OfferOptions.NONE.withOrderingKey(key));

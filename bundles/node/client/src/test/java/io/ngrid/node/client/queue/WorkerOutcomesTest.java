@@ -48,7 +48,6 @@ class WorkerOutcomesTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel();
         queue.offer("a");
         out.offer("earlier", ONCE);
     }

@@ -24,7 +24,6 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,10 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Runs workers on real threads, at the first feature level that supports them. Leases and retry delays expire only when
- * a test advances log time.
- */
+/** Runs workers on real threads. Leases and retry delays expire only when a test advances log time. */
 class WorkersTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final ConsumerSettings SHORT_LIMITS = new ConsumerSettings(1, 0, SECOND, SECOND);
@@ -63,7 +59,6 @@ class WorkersTest {
 
     @BeforeEach
     void create() {
-        grid.raiseLevel(ReplayLevels.DELIVERIES);
         queue.clear();
     }
 
@@ -347,7 +342,6 @@ class WorkersTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "4, 0", "4, 50"})
     void preservesOrderOfEachKeyAndMeasuresEachHandling(int concurrency, int prefetch) {
-        grid.raiseLevel();
         Consumers meters = new Consumers();
         ClusterQueue<String> metered = new ClusterQueue<>(
                 QueueSettings.of("jobs", "string"),

@@ -128,7 +128,6 @@ class EventLoopClientTest {
     @Test
     void publicationCountsForEachOfItsCopies() {
         try (OneNodeGrid grid = new OneNodeGrid()) {
-            grid.raiseLevel();
             for (int i = 0; i < 10; i++) {
                 QueueSettings subscription =
                         QueueSettings.of("s" + i, "bytes").with(DeliverySettings.UNSET.withTopic("t"));

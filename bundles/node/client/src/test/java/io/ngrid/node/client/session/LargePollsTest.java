@@ -5,11 +5,9 @@ import static io.ngrid.node.client.session.ProxyScript.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.OperationTimeoutException;
-import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Response;
-import io.ngrid.spi.ReplayLevels;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +20,6 @@ class LargePollsTest {
 
     @BeforeEach
     void connect() {
-        script.level = ReplayLevels.RETURNED_POLLS;
         script.maxPolledBytes = 500;
         script.connected();
     }
@@ -117,33 +114,5 @@ class LargePollsTest {
         runOutOfMemory();
 
         assertReturnIsSent();
-    }
-
-    @Test
-    void belowTheLevelABatchHasNoLimitAndSurvivesOneFullHeap() {
-        script.level = ReplayLevels.RETURNED_POLLS - 1;
-        PendingWrite poll = script.poll();
-        parts(1, 3);
-        runOutOfMemory();
-        assertThat(poll.parts.bytes()).isZero();
-
-        parts(1, 3);
-        lastPart(1, 1L, 2L, 3L, 4L);
-
-        assertThat(poll.join().bodies()).hasSize(4);
-    }
-
-    @Test
-    void belowTheLevelABatchDoesNotFillTheHeapForever() {
-        script.level = ReplayLevels.RETURNED_POLLS - 1;
-        PendingWrite poll = script.poll();
-        for (int shortage = 0; shortage < 2; shortage++) {
-            parts(1, 3);
-            script.sent();
-            runOutOfMemory();
-        }
-
-        assertThat(errorOf(poll)).isInstanceOf(OutcomeUnknownException.class).hasMessageContaining("are lost");
-        assertThat(script.sent()).noneMatch(request -> request.contains("poll"));
     }
 }

@@ -15,6 +15,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.spi.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +38,8 @@ final class ProxyScript implements ClientProxy.Out {
     private long now = START;
     private long epoch;
     final ClientProxy proxy;
-    int level;
+    int level = FeatureLevel.LATEST;
+    String olderNodes = "";
     long maxPolledBytes = Long.MAX_VALUE;
 
     /** The windows have their maximum size from the start. */
@@ -91,6 +93,10 @@ final class ProxyScript implements ClientProxy.Out {
 
     PendingWrite poll() {
         return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, 0, TIMEOUT * MILLI, NO_OWNER));
+    }
+
+    PendingWrite write(Action action) {
+        return submit(new PendingWrite(action, now, 0, TIMEOUT * MILLI, NO_OWNER));
     }
 
     PendingWrite receive() {
@@ -283,8 +289,13 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     @Override
-    public boolean hasLevel(int needed) {
-        return level >= needed;
+    public int level() {
+        return level;
+    }
+
+    @Override
+    public String olderNodes() {
+        return olderNodes;
     }
 
     @Override

@@ -236,11 +236,6 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
     public void configuring(Configuration configuration) {}
 
     @Override
-    public boolean supports(NodeId peer, int level) {
-        return true;
-    }
-
-    @Override
     public boolean awaitsVoters() {
         return false;
     }

@@ -154,7 +154,6 @@ class ActionLimitsTest {
         long sequence;
 
         Cluster() {
-            script.raiseLevel();
             script.bodies.size = 2;
             bound(100, 100);
             run(LeaderScript.offer("1"));

@@ -19,7 +19,6 @@ class BatchesTest {
     private final LeaderScript leader = LeaderScript.ready();
 
     BatchesTest() {
-        leader.raiseLevel();
         leader.responses();
     }
 

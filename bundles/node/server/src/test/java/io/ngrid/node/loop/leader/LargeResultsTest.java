@@ -37,7 +37,6 @@ class LargeResultsTest {
 
     LargeResultsTest() {
         leader.commit();
-        leader.raiseLevel();
         writeOnOtherNode(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         IntStream.range(0, 20).forEach(key -> writeOnOtherNode(put(key)));
         leader.commit();

@@ -113,7 +113,6 @@ class LeaderRequestsTest {
     void sharedWritesDoNotExchangeTheSameEntryOfFullMaps() {
         LeaderScript leader = new LeaderScript(RequestLimiter.of(SizeLimits.DEFAULT), SizeLimits.DEFAULT, 10_000);
         leader.commit();
-        leader.raiseLevel();
         leader.write(1, new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         leader.commit();
         leader.write(2, put("a", 9_871));
@@ -279,7 +278,6 @@ class LeaderRequestsTest {
     @Test
     void pollsOfAnEmptyQueueShareTheFirstRoundAfterTheirArrival() {
         LeaderScript leader = LeaderScript.ready();
-        leader.raiseLevel();
         leader.writeBatch(1, poll(), poll(), poll());
         leader.write(4, poll());
         leader.write(5, poll());
@@ -679,7 +677,6 @@ class LeaderRequestsTest {
     @Test
     void offerThatAddsNoReadyElementWakesNobody() {
         LeaderScript script = LeaderScript.ready();
-        script.raiseLevel();
         Action keyed = new QueueAction.OfferWith(
                 "q", Envelope.wrap(new byte[1], OfferOptions.NONE.withOrderingKey("k")), null, 0);
         script.write(1, keyed);
@@ -700,7 +697,6 @@ class LeaderRequestsTest {
     @Test
     void stepsOfGatewaysShareAnEntryAndFailAlone() {
         LeaderScript script = LeaderScript.ready();
-        script.raiseLevel();
         Function<String, Action> step = codec -> new CompositeAction.Atomically(
                 List.of(), List.of(LeaderScript.offer(codec), new CompositeAction.CheckCodec("q", codec)));
 
@@ -714,7 +710,6 @@ class LeaderRequestsTest {
     @Test
     void publicationWakesTheReceiversOfItsSubscriptions() {
         LeaderScript script = LeaderScript.ready();
-        script.raiseLevel();
         script.write(1, new CatalogAction.CreateQueue(QueueSettings.of("topic:t", "bytes")));
         script.write(
                 2, new CatalogAction.CreateTemporary(ActionTable.temporary("temporary:1", "t"), ActionTable.MINUTE));
@@ -730,7 +725,6 @@ class LeaderRequestsTest {
     @Test
     void wokenOfferWithOptionsThatDoesNotFitIsNotWokenAgainImmediately() {
         LeaderScript script = LeaderScript.ready();
-        script.raiseLevel();
         script.write(
                 1,
                 new CatalogAction.DefineQueue(
@@ -847,7 +841,6 @@ class LeaderRequestsTest {
     @Test
     void roomIsGatheredForAStepWhileTheQueueChanges() {
         LeaderScript script = LeaderScript.ready();
-        script.raiseLevel();
         script.write(1, new QueueAction.Offer("q", Collections.nCopies(99, new byte[1])));
         script.commit();
         script.responses();

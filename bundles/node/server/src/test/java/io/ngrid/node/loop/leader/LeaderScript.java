@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drives a {@link LeaderRequests} on the real state machine. The test decides when entries commit and reads are confirmed.
- * The state has a queue {@code q} and the sessions of two nodes, one of which sends the requests.
+ * The state is at the latest feature level, and has a queue {@code q} and the sessions of two nodes, one of which sends the requests.
  */
 public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Out {
     static final long SECOND = 1_000_000_000L;
@@ -96,6 +96,8 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
         append(new Command.OpenSession(OTHER_SESSION, OTHER, 1));
         QueueSettings settings = new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT);
         append(new Command.Execute(OTHER_SESSION, 1, 1, List.of(), List.of(), new CatalogAction.CreateQueue(settings)));
+        Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(SELF), 0, FeatureLevel.LATEST);
+        log.add(new LogEntry(log.size() + 1, 1, log.size(), EntryKind.CONFIGURATION, alone.encode()));
         applier.apply(log);
         committed = log.size();
         log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.NO_OP, new byte[0]));
@@ -143,19 +145,11 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
 
     /** Sends writes as one batch request. */
     void writeBatch(long first, Action... actions) {
-        WriteBatcher batches = new WriteBatcher(SizeLimits.DEFAULT, level -> true, this::send);
+        WriteBatcher batches = new WriteBatcher(SizeLimits.DEFAULT, this::send);
         for (int i = 0; i < actions.length; i++) {
             batches.send(new Request.Write(SESSION, first + i, 1, List.of(), false, 0, actions[i]));
         }
         batches.flush();
-    }
-
-    /** Raises the cluster to the latest feature level. */
-    void raiseLevel() {
-        Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(SELF), 0);
-        byte[] latest = alone.atLevel(FeatureLevel.LATEST).encode();
-        log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.CONFIGURATION, latest));
-        commit();
     }
 
     void send(Request request) {

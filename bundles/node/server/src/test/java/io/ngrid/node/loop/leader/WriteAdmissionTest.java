@@ -43,7 +43,6 @@ class WriteAdmissionTest {
 
     @BeforeEach
     void removeCapacity() {
-        script.raiseLevel();
         run(new CatalogAction.DefineQueue(QueueSettings.of("q", "bytes"), true));
     }
 
