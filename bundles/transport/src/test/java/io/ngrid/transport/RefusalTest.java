@@ -7,6 +7,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeInfo;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
@@ -14,19 +15,25 @@ import io.ngrid.spi.transport.Refusal;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.TestPeers;
 import io.ngrid.testkit.Timeouts;
+import io.ngrid.transport.wire.Frames;
 import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.PeerUpdate;
 import io.ngrid.transport.wire.Ready;
 import io.ngrid.transport.wire.Refused;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RefusalTest {
@@ -311,19 +318,111 @@ class RefusalTest {
         StorageId two = storage();
         List<Member> voters = List.of(member("node-1", one), member("node-2", two));
         TestTransport newer =
-                start(TestTransport.named("node-1").identity(TestPeers.atLevel(one, cluster, voters, 1, 1)));
+                start(TestTransport.named("node-1").identity(TestPeers.atLevel(one, cluster, voters, 15, 15)));
         TestTransport older = start(TestTransport.named("node-2")
-                .identity(TestPeers.atLevel(two, cluster, voters, 0, 0))
+                .identity(TestPeers.atLevel(two, cluster, voters, 14, 14))
                 .peer(newer.port()));
         for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, newer, older)) {
             assertThat(reported.message())
-                    .contains("is at feature level 1")
-                    .endsWith("supports at most 0: upgrade node-2");
+                    .contains("is at feature level 15")
+                    .endsWith("supports at most 14: upgrade node-2");
         }
 
-        older.identity = TestPeers.atLevel(two, cluster, voters, 0, 1);
+        older.identity = TestPeers.atLevel(two, cluster, voters, 14, 15);
         older.transport.reconnect();
         await().atMost(TIMEOUT).until(() -> newer.isConnectedTo(older) && older.isConnectedTo(newer));
+    }
+
+    /** Starts a node of this release, and a peer that connects to it. A null level stands for a node without a cluster. */
+    private List<TestTransport> startPair(@Nullable Integer ownLevel, @Nullable Integer peerLevel, int peerKnownLevel)
+            throws Exception {
+        ClusterId cluster = cluster();
+        List<Member> voters = List.of(member("node-1", storage()), member("node-2", storage()));
+        TestTransport own = start(TestTransport.named("node-1")
+                .identity(identity(voters.get(0), cluster, voters, ownLevel, FeatureLevel.LATEST)));
+        TestTransport peer = start(TestTransport.named("node-2")
+                .identity(identity(voters.get(1), cluster, voters, peerLevel, peerKnownLevel))
+                .peer(own.port()));
+        return List.of(own, peer);
+    }
+
+    private static LocalIdentity identity(
+            Member self, ClusterId cluster, List<Member> voters, @Nullable Integer level, int knownLevel) {
+        return level == null
+                ? new LocalIdentity(self.storage(), null, List.of(), false, 0, knownLevel, List.of(), "")
+                : TestPeers.atLevel(self.storage(), cluster, voters, level, knownLevel);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"13, 13", "13,", ", 13", "0, 13"})
+    void rejectsThePreviousReleaseWhileBothLogsAreBelowItsLevel(@Nullable Integer ownLevel, @Nullable Integer peerLevel)
+            throws Exception {
+        List<TestTransport> pair = startPair(ownLevel, peerLevel, 14);
+
+        for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, pair.get(0), pair.get(1))) {
+            assertThat(reported.message())
+                    .contains("serves only from feature level 14", "run 1.11.0 on all nodes", "ngrid:level-raise")
+                    .endsWith("upgrade them together");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14, 14, 14", "14, 13, 14", "13, 14, 14", "14, , 14", ", 14, 14", ", , 14", "13, 13, 15", "13, , 15"})
+    void admitsAPeerWithWhichItReachesAServedLevel(
+            @Nullable Integer ownLevel, @Nullable Integer peerLevel, int peerKnownLevel) throws Exception {
+        List<TestTransport> pair = startPair(ownLevel, peerLevel, peerKnownLevel);
+
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        pair.get(0).isConnectedTo(pair.get(1)) && pair.get(1).isConnectedTo(pair.get(0)));
+        assertThat(pair).allSatisfy(node -> assertThat(node.refused).isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({",", "13, 13", "13,", ", 13", "14, 13", "15,"})
+    void alwaysRejectsAReleaseBeforeThePreviousOne(@Nullable Integer ownLevel, @Nullable Integer peerLevel)
+            throws Exception {
+        List<TestTransport> pair = startPair(ownLevel, peerLevel, 13);
+
+        for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, pair.get(0), pair.get(1))) {
+            assertThat(reported.message())
+                    .contains(
+                            ownLevel != null && ownLevel >= 14
+                                    ? "supports at most 13: upgrade node-2"
+                                    : "run 1.11.0 on all nodes");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({", run 1.11.0 on all nodes", "13, run 1.11.0 on all nodes", "14, supports at most 0: upgrade node-2"})
+    void tellsThePeerWithTheShortestHandshakeWhyItIsRejected(@Nullable Integer ownLevel, String remedy)
+            throws Exception {
+        Member self = member("node-1", storage());
+        TestTransport own = start(TestTransport.named("node-1")
+                .identity(identity(self, cluster(), List.of(self), ownLevel, FeatureLevel.LATEST)));
+        byte[] body = HexFormat.of()
+                .parseHex("4e475244" + "0001" + "0001" + "01" // magic, protocols, first layout
+                        + "0474657374" // cluster name
+                        + "066e6f64652d32" + "093132372e302e302e31" + "0001" // node-2 at 127.0.0.1:1
+                        + "00000000000000010000000000000002" // instance
+                        + "00000000000000030000000000000004" // storage ID
+                        + "00000000"); // no cluster, not provisional, no voters, no peers
+        CRC32C crc = new CRC32C();
+        crc.update(body);
+
+        try (StubPeer stub = StubPeer.connect(own.port())) {
+            stub.sendBytes(ByteBuffer.allocate(Frames.HEADER_BYTES + body.length)
+                    .putInt(0, body.length)
+                    .put(4, (byte) 1) // the frame type
+                    .putInt(8, (int) crc.getValue())
+                    .put(Frames.HEADER_BYTES, body)
+                    .array());
+
+            Refused refused = stub.read(Refused.class);
+            assertThat(refused.kind()).isEqualTo(Refusal.Kind.VERSION);
+            assertThat(refused.reason()).contains(remedy);
+        }
+        assertThat(own.connected).isEmpty();
     }
 
     @Test
