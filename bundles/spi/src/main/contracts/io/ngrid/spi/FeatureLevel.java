@@ -35,6 +35,9 @@ public final class FeatureLevel {
     /** A map records that entries were loaded into it, so that a listener's plain index may be of another cluster. */
     public static final int LOADED_MAPS = 15;
 
+    /** Deleting a queue also deletes the dead letters of its dead-letter queue from below level 4, and any that remain can be deleted. */
+    public static final int ORPHANED_DEAD_LETTERS = 15;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 15;
 

@@ -453,12 +453,18 @@ final class CatalogExecution implements CatalogAction.Handler {
         return result;
     }
 
+    private boolean isOrphan(QueueState deadLetters) {
+        QueueState origin = execution.queue(Objects.requireNonNull(deadLetters.origin()));
+        return origin == null || !deadLetters.settings().name().equals(origin.deadLetters());
+    }
+
     private Result delete(CatalogAction.DeleteQueue delete) {
         QueueState queue = execution.queue(delete.queue());
         if (queue == null) {
             return Execution.unknownQueue(delete.queue());
         }
-        if (queue.origin() != null) {
+        boolean deletesOrphans = level >= FeatureLevel.ORPHANED_DEAD_LETTERS;
+        if (queue.origin() != null && !(deletesOrphans && isOrphan(queue))) {
             return Execution.rejected(
                     Reason.NOT_ALLOWED,
                     "queue " + delete.queue() + " is the dead-letter queue of " + queue.origin()
@@ -485,6 +491,9 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
         if (named != null && named != queue && named != own && named.origin() == null) {
             all.add(named);
+            if (deletesOrphans && named.deadLetters() != null) {
+                all.add(execution.deadLetters(named));
+            }
         }
         for (QueueState each : all) {
             if (each.totalSize() > 0 && !delete.force()) {

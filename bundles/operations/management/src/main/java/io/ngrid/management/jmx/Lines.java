@@ -172,10 +172,6 @@ final class Lines {
                 + (event.result().isEmpty() ? "" : ": " + event.result()));
     }
 
-    static String of(DeadLetter letter) {
-        return "sequence " + letter.sequence() + ": "
-                + facts(letter.attempts(), letter.age().toMillis(), -1, letter.node(), letter.reason());
-    }
 
     static String of(ElementView element) {
         Content content = element.content();
