@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.osgi.framework.BundleContext;
 
@@ -120,16 +121,28 @@ class EtcFilesTest {
         }
     }
 
-    @Test
-    void handlesWindowsEncodings() throws Exception {
-        assertThat(outcome("node", "port", "\uFEFF# A node\r\nport = 7500\r\n", StandardCharsets.UTF_8))
-                .isEqualTo("7500");
-        assertThat(outcome("node", "port", "\uFEFFport = 7500\r\n", StandardCharsets.UTF_8))
-                .isEqualTo("7500");
-        assertThat(outcome("node", "port", "port = 7500\r\n", StandardCharsets.UTF_16))
-                .endsWith("node.cfg is encoded in UTF-16; save it in UTF-8");
-        assertThat(outcome("node", "data.directory", "data.directory = /m\u00FCller", StandardCharsets.ISO_8859_1))
-                .isEqualTo("/m\u00FCller");
+    /** Each row has the encoding, the text with a bar for each line break, and the end of the value or of the error. */
+    @ParameterizedTest
+    @CsvSource({
+        "UTF-8, '\uFEFF# A node\r|data.directory = /srv\r|', /srv",
+        "UTF-8, '\uFEFFdata.directory = /srv\r|', /srv",
+        "UTF-8, '\uFEFFdata.directory = ${env:NGRID_UNSET}/srv\r|', 'has no value here; set it, or correct its name'",
+        "UTF-8, 'data.directory = /m\u00FCller \t|', /m\u00FCller",
+        "ISO-8859-1, data.directory = /m\u00FCller, /m\u00FCller",
+        "UTF-16, 'data.directory = /srv\r|', node.cfg is encoded in UTF-16; save it in UTF-8",
+        "UTF-8, 'data.directory = /srv\rport = 7500\r', /srv",
+        "UTF-8, 'data.directory = \"/srv\"|', /srv",
+        "UTF-8, '# D:\\users|data.directory = /srv/\\\r|    ngrid\r|', /srv/ngrid",
+        "UTF-8, 'data.directory = /srv\\data|', write / or \\\\ instead",
+        "UTF-8, 'data.directory = /srv/\\|  ${env:NGRID_UNSET}|', 'has no value here; set it, or correct its name'",
+        // Karaf's parser differs from that of the JDK in these.
+        "UTF-8, 'data.directory = /srv/\\|# old|  ${env:NGRID_UNSET}|', /srv",
+        "UTF-8, 'data.directory = /srv\\data\\||port = 7500|', /srvdataport = 7500",
+        "UTF-8, 'data.directory = /srv\\usr|', /srv"
+    })
+    void readsAFileAsEditorsSaveIt(Charset charset, String text, String expected) throws Exception {
+        assertThat(outcome("node", "data.directory", text.replace('|', '\n'), charset))
+                .endsWith(expected);
     }
 
     /** Each shipped file with values for its optional keys, so that those are saved in every way too. */

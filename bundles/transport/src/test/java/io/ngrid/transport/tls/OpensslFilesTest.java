@@ -13,6 +13,7 @@ import io.ngrid.spi.tls.TlsSettings;
 import io.ngrid.testkit.OpensslFiles;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -118,6 +119,34 @@ class OpensslFilesTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll(cause, remedy)
                 .hasMessageNotContaining("secret");
+    }
+
+    /** Each row has the file, its encoding, the text before it, the end of its lines, and the error, if any. */
+    @ParameterizedTest
+    @CsvSource({
+        "ec.crt, UTF-8, '\uFEFF', '\r\n',",
+        "ec.crt, UTF-8, '', ' \t\n',",
+        "ec.crt, UTF-8, 'subject=M\u00FCller\n', '\n',",
+        "ec.crt, ISO-8859-1, 'subject=M\u00FCller\n', '\n',",
+        "ec.crt, UTF-16LE, '\uFEFF', '\r\n', neither PEM nor",
+        "password, UTF-8, '', '',",
+        "password, UTF-8, '', '\r\n',",
+        "password, ISO-8859-1, '', '\nf\u00FCr den Test\n',",
+        "password, UTF-8, '\uFEFF', '\r\n', cannot decrypt",
+        "password, UTF-8, '', ' \r\n', is wrong",
+        "password, UTF-16LE, '\uFEFF', '\r\n', cannot decrypt"
+    })
+    void readsFilesAsEditorsSaveThem(String name, Charset charset, String start, String lineEnd, String error)
+            throws IOException {
+        Tls settings = settings("ec.crt", "node.p12", "ca.crt", "password");
+        Path file = name.equals("password") ? settings.passwordFile() : settings.certificate();
+        Files.writeString(file, start + Files.readString(file).replace("\n", lineEnd), charset);
+
+        if (error == null) {
+            TlsSelfTest.run(load(settings));
+        } else {
+            assertThatThrownBy(() -> load(settings)).hasMessageContaining(error);
+        }
     }
 
     @ParameterizedTest

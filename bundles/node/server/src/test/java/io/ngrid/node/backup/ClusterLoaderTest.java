@@ -439,11 +439,26 @@ class ClusterLoaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aByteOrderMarkIsAccepted(Charset charset) throws IOException {
-        Path file = Files.writeString(file(""), ("\uFEFF" + QUEUE + ELEMENT).replace('\'', '"'), charset);
-        ((NodeView) node).importLines(file, false, line -> {});
-        assertThat(queue("q")).containsExactly("a");
+    @CsvSource({
+        "UTF-8, '', '\n',",
+        "UTF-8, '\uFEFF', '\r\n',",
+        "UTF-8, '', ' \t\n\n',",
+        "UTF-16LE, '\uFEFF', '\r\n',",
+        "UTF-16BE, '\uFEFF', '\n',",
+        "ISO-8859-1, '', '\n', is not encoded in UTF-8"
+    })
+    void readsAFileAsEditorsSaveIt(Charset charset, String start, String lineEnd, String error) throws IOException {
+        String text = (QUEUE + ELEMENT.replace("'a'", "'M\u00FCller'")).replace('\'', '"');
+        Path file = Files.writeString(file(""), start + text.replace("\n", lineEnd), charset);
+        NodeView view = (NodeView) node;
+
+        if (error == null) {
+            view.importLines(file, false, line -> {});
+            assertThat(queue("q")).containsExactly("M\u00FCller");
+        } else {
+            assertThatThrownBy(() -> view.importLines(file, false, line -> {})).hasMessageContaining(error);
+            assertThat(node.queues()).isEmpty();
+        }
     }
 
     @Test
