@@ -44,6 +44,8 @@
 
     <!-- Runtime -->
     <karaf.version>4.4.10</karaf.version>
+    <!-- The version within that Karaf. -->
+    <felix.utils.version>1.11.8</felix.utils.version>
     <netty.version>4.2.22.Final</netty.version>
     <proton-j.version>0.35.0</proton-j.version>
     <protonj2.version>1.5.0</protonj2.version>

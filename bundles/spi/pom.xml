@@ -53,14 +53,15 @@
       </plugin>
       <!--
         The selector parser of Qpid JMS is copied into this jar under another package name, before the compiler runs. As a dependency, it
-        would bring a JMS API and a second Netty into users' builds, and conflict with their own version of the client.
+        would bring a JMS API and a second Netty into users' builds, and conflict with their own version of the client. Karaf's parser of
+        .cfg files is copied in the same way, because no bundle exports it.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>selector-parser</id>
+            <id>private-libraries</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>unpack</goal>
@@ -73,8 +74,14 @@
                   <version>${qpid-jms.jakarta.version}</version>
                   <includes>org/apache/qpid/jms/selector/parser/*.class,org/apache/qpid/jms/selector/filter/*.class</includes>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.felix</groupId>
+                  <artifactId>org.apache.felix.utils</artifactId>
+                  <version>${felix.utils.version}</version>
+                  <includes>org/apache/felix/utils/properties/*.class</includes>
+                </artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.directory}/selector-parser</outputDirectory>
+              <outputDirectory>${project.build.directory}/private-libraries</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -84,16 +91,16 @@
         <artifactId>transformer-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>selector-parser</id>
+            <id>private-libraries</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>transform</goal>
             </goals>
             <configuration>
-              <transformDirectory>${project.build.directory}/selector-parser</transformDirectory>
+              <transformDirectory>${project.build.directory}/private-libraries</transformDirectory>
               <rules>
                 <renames>
-                  <rename>${project.basedir}/src/build/selector-packages.properties</rename>
+                  <rename>${project.basedir}/src/build/private-packages.properties</rename>
                 </renames>
                 <overwrite>true</overwrite>
               </rules>
@@ -106,7 +113,7 @@
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>selector-parser</id>
+            <id>private-libraries</id>
             <phase>process-resources</phase>
             <goals>
               <goal>copy-resources</goal>
@@ -114,7 +121,7 @@
             <configuration>
               <resources>
                 <resource>
-                  <directory>${project.build.directory}/selector-parser</directory>
+                  <directory>${project.build.directory}/private-libraries</directory>
                   <includes>
                     <include>shaded/**</include>
                   </includes>

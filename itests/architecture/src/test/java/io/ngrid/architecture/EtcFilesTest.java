@@ -136,9 +136,9 @@ class EtcFilesTest {
         "UTF-8, 'data.directory = /srv\\data|', write / or \\\\ instead",
         "UTF-8, 'data.directory = /srv/\\|  ${env:NGRID_UNSET}|', 'has no value here; set it, or correct its name'",
         // Karaf's parser differs from that of the JDK in these.
-        "UTF-8, 'data.directory = /srv/\\|# old|  ${env:NGRID_UNSET}|', /srv",
-        "UTF-8, 'data.directory = /srv\\data\\||port = 7500|', /srvdataport = 7500",
-        "UTF-8, 'data.directory = /srv\\usr|', /srv"
+        "UTF-8, 'data.directory = /srv/\\|# old|  ${env:NGRID_UNSET}|', 'has no value here; set it, or correct its name'",
+        "UTF-8, 'data.directory = /srv\\data\\||port = 7500|', write / or \\\\ instead",
+        "UTF-8, 'data.directory = /srv\\usr|', write / or \\\\ instead"
     })
     void readsAFileAsEditorsSaveIt(Charset charset, String text, String expected) throws Exception {
         assertThat(outcome("node", "data.directory", text.replace('|', '\n'), charset))

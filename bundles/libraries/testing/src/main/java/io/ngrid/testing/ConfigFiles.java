@@ -11,15 +11,12 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.KarafParser;
 import io.ngrid.spi.settings.Settings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /** Opens queues, topics and maps from their configuration files, with the parser that NGrid uses in Karaf. */
 final class ConfigFiles {
@@ -78,14 +75,12 @@ final class ConfigFiles {
 
     static ConfigFile read(Path file) {
         Path path = file.toAbsolutePath();
-        Properties lines = new Properties();
-        try (InputStream in = Files.newInputStream(path)) {
-            lines.load(in);
+        Map<String, Object> values;
+        try {
+            values = KarafParser.resolved(path, KarafParser.ENCODING, System::getProperty);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigurationException("cannot read " + path + ": " + e, e);
         }
-        Map<String, String> values = new HashMap<>();
-        lines.stringPropertyNames().forEach(key -> values.put(key, lines.getProperty(key)));
         // As in Karaf, this lets ConfigFile name the file in errors, and detect backslashes that were lost.
         values.put("felix.fileinstall.filename", path.toUri().toString());
         return new ConfigFile(values);

@@ -29,14 +29,6 @@ record Container(Path home, Path base, Path data, Path etc, Path log) {
                 variable(environment, "KARAF_LOG", data.resolve("log")));
     }
 
-    boolean hasInstallation() {
-        return isInstallation(home);
-    }
-
-    Path nodeFile() {
-        return etc.resolve("io.ngrid.node.cfg");
-    }
-
     private static boolean isInstallation(Path directory) {
         return Files.isDirectory(directory.resolve("lib/boot"));
     }

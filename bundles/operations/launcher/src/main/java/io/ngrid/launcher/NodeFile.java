@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,13 +19,11 @@ record NodeFile(Container container, Jars jars) {
     /** Only on Windows do quotes keep an option with spaces together. */
     private static final Pattern OPTION = Pattern.compile(File.separatorChar == '\\' ? "(\"[^\"]*\"|\\S)+" : "\\S+");
 
-    /** Returns a setting as the node reads it. If the result is empty, the reason has been printed. */
+    /**
+     * Returns a setting as the node reads it. If the result is empty, the reason has been printed. Karaf's parser needs a process with the
+     * working directory and the option order of {@code bin/karaf}.
+     */
     Optional<String> setting(String key) throws IOException, InterruptedException {
-        return container.hasInstallation() ? parsed(key) : literal(key);
-    }
-
-    /** Karaf's parser needs a process with the working directory and the option order of {@code bin/karaf}. */
-    private Optional<String> parsed(String key) throws IOException, InterruptedException {
         List<String> classPath = new ArrayList<>(jars.ngrid("node"));
         classPath.addAll(jars.karaf());
         List<String> command = new ArrayList<>(List.of(
@@ -51,7 +47,9 @@ record NodeFile(Container container, Jars jars) {
                 "-Djava.io.tmpdir=" + container.data().resolve("tmp")));
         command.addAll(options("KARAF_SYSTEM_OPTS", "KARAF_OPTS"));
         if (!Files.isDirectory(container.base())) {
-            return unknown(key, container.base() + " is not a directory; correct KARAF_BASE");
+            System.err.println(
+                    "Cannot determine " + key + ": " + container.base() + " is not a directory; correct KARAF_BASE");
+            return Optional.empty();
         }
         Process process = new ProcessBuilder(command)
                 .directory(container.base().toFile())
@@ -71,50 +69,5 @@ record NodeFile(Container container, Jars jars) {
                         OPTION.matcher(System.getenv().getOrDefault(name, "")).results())
                 .map(option -> File.separatorChar == '\\' ? option.group().replace("\"", "") : option.group())
                 .toList();
-    }
-
-    /** Without the installation there is no parser. Plain values and the instance's directories still work. */
-    private Optional<String> literal(String key) {
-        Properties file = new Properties();
-        if (Files.exists(container.nodeFile())) {
-            try (InputStream in = Files.newInputStream(container.nodeFile())) {
-                file.load(in);
-            } catch (IOException | IllegalArgumentException e) {
-                return unknown(
-                        key, container.nodeFile() + " cannot be read (" + e + "); pass the value as an argument");
-            }
-        }
-        String value = file.getProperty(key, "")
-                .strip()
-                .replaceFirst("^([\"'])(.*)\\1$", "$2")
-                .replace("${karaf.base}", container.base().toString())
-                .replace("${karaf.data}", container.data().toString())
-                .replace("${karaf.etc}", container.etc().toString());
-        if (value.contains("$")) {
-            return unknown(key, container.home() + " is not a Karaf installation; set KARAF_HOME");
-        }
-        if (key.equals("node.id") && value.isEmpty() && Files.exists(container.nodeFile())) {
-            return Optional.of("node-1"); // the shipped file has the default only in a comment
-        }
-        return Optional.of(key.equals("data.directory") ? dataDirectory(value).toString() : value);
-    }
-
-    /** Like the node, this finds data in the current and in the former default directory, whichever of them is configured. */
-    private Path dataDirectory(String value) {
-        List<Path> defaults =
-                List.of(container.base().resolve("ngrid"), container.data().resolve("ngrid"));
-        Path configured = value.isEmpty() ? defaults.get(0) : container.base().resolve(value);
-        if (!defaults.contains(configured)) {
-            return configured;
-        }
-        return Stream.concat(Stream.of(configured), defaults.stream())
-                .filter(path -> Files.exists(path.resolve("identity")) || Files.exists(path.resolve("group-0")))
-                .findFirst()
-                .orElse(configured);
-    }
-
-    private static Optional<String> unknown(String key, String reason) {
-        System.err.println("Cannot determine " + key + ": " + reason);
-        return Optional.empty();
     }
 }

@@ -70,23 +70,6 @@ class ContainerLayoutsTest {
         assertThat(container().home()).isEqualTo(base.resolve("the home"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', data/ngrid", "${karaf.base}/ngrid, data/ngrid", "\"${karaf.etc}/x\", etc/x", "x, x", "${env:X},"})
-    void readsPlainSettingsWithoutTheInstallation(String value, String expected) throws Exception {
-        write("data/ngrid/identity", "");
-        write("etc/io.ngrid.node.cfg", "data.directory = " + value + " \n");
-
-        assertThat(new NodeFile(container(), jars()).setting("data.directory").orElse(null))
-                .isEqualTo(expected == null ? null : base.resolve(expected).toString());
-    }
-
-    @Test
-    void aFileWithoutAnIdHasTheDefaultOne() throws Exception {
-        write("etc/io.ngrid.node.cfg", "# node.id = node-1\n");
-
-        assertThat(new NodeFile(container(), jars()).setting("node.id")).hasValue("node-1");
-    }
-
     private Container container() throws IOException {
         return Container.of(base.resolve("bin"), Map.of());
     }

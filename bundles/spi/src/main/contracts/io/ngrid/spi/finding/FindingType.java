@@ -295,8 +295,8 @@ public enum FindingType {
     FILE_AMBIGUOUS(
             Section.CONFIGURATION_WARNING,
             "A file has [two values for a key](editing-files.md#one-line-per-key), [several"
-                    + " declarations](editing-files.md#one-declaration-per-file) or an [invisible"
-                    + " character](editing-files.md#invisible-characters).",
+                    + " declarations](editing-files.md#one-declaration-per-file), an [invisible"
+                    + " character](editing-files.md#invisible-characters), or a backslash at its end.",
             "Keep one line for each key."),
     FILE_DIFFERS(
             Section.CONFIGURATION_WARNING,

@@ -2,8 +2,6 @@ package io.ngrid.spi.settings;
 
 import io.ngrid.api.Printable;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +9,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -47,25 +44,21 @@ final class RawConfigFile {
 
     private final byte[] content;
 
-    @SuppressWarnings("serial")
     private RawConfigFile(byte[] content) throws IOException {
         this.content = content;
-        String text = new String(content, StandardCharsets.ISO_8859_1).replaceFirst("^\u00EF\u00BB\u00BF", "");
-        new Properties() {
-            @Override
-            public synchronized @Nullable Object put(Object name, Object value) {
-                String key = ConfigFile.repaired(unescaped(name.toString()));
-                lines.computeIfAbsent(key, first -> new ArrayList<>()).add(value.toString());
-                return texts.put(key, value.toString());
-            }
-        }.load(new StringReader(withEscapesPreserved(text)));
+        String text = new String(content, KarafParser.ENCODING).replaceFirst("^\u00EF\u00BB\u00BF", "");
+        for (KarafParser.Line line : KarafParser.lines(text)) {
+            String key = ConfigFile.repaired(line.key());
+            lines.computeIfAbsent(key, first -> new ArrayList<>()).add(line.value());
+            texts.put(key, line.value());
+        }
     }
 
     /** Reads a file. Returns null if it is unreadable, in which case the delivered values are trusted. */
     static @Nullable RawConfigFile read(Path file) {
         try {
             return new RawConfigFile(completeContent(file));
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             return null;
         }
     }
@@ -100,13 +93,13 @@ final class RawConfigFile {
     }
 
     private static String plain(String text) {
-        return Value.unquoted(ConfigFile.repaired(unescaped(text)).trim());
+        return Value.unquoted(ConfigFile.repaired(KarafParser.unescaped(text)).trim());
     }
 
     /** The value as its author meant it, if Karaf has removed further backslashes from it; otherwise null. */
     @Nullable
     String beforeSecondUnescape(String key, String delivered) {
-        String value = unescaped(texts.getOrDefault(key, "")).trim();
+        String value = KarafParser.unescaped(texts.getOrDefault(key, "")).trim();
         return SECOND_ESCAPE.matcher(value).find() && yields(value, delivered) ? value : null;
     }
 
@@ -117,7 +110,7 @@ final class RawConfigFile {
     /** The configuration that Karaf derives from this text, but with its variables in place. */
     ConfigFile merged() {
         Map<String, String> values = new HashMap<>();
-        texts.forEach((key, text) -> values.put(key, unescaped(text)));
+        texts.forEach((key, text) -> values.put(key, KarafParser.unescaped(text)));
         values.keySet().removeIf(key -> !ConfigFile.isOwn(key));
         return new ConfigFile(values);
     }
@@ -162,23 +155,6 @@ final class RawConfigFile {
         return Math.abs(ageMillis) < TimeUnit.NANOSECONDS.toMillis(REWRITE_TIMEOUT_NANOS);
     }
 
-    /** Doubles the backslashes, except those that keep a separator from ending a key. */
-    private static String withEscapesPreserved(String content) {
-        return ESCAPE.matcher(content)
-                .replaceAll(escape -> " :=".contains(escape.group(1))
-                        ? "$0"
-                        : Matcher.quoteReplacement(escape.group().replace("\\", "\\\\")));
-    }
-
-    private static String unescaped(String text) {
-        return ESCAPE.matcher(text).replaceAll(escape -> {
-            String code = escape.group(1);
-            char c = code.length() > 1 ? (char) Integer.parseInt(code.substring(1), 16) : code.charAt(0);
-            int control = "tnrfb".indexOf(code);
-            return Matcher.quoteReplacement(String.valueOf(control < 0 ? c : "\t\n\r\f\b".charAt(control)));
-        });
-    }
-
     /** Checks a value from any source for control characters and unresolved variables. Returns the error, or null. */
     static @Nullable String unreadable(String value) {
         // Tabs and line breaks may lay out a list, or precede a comment.
@@ -211,7 +187,7 @@ final class RawConfigFile {
         boolean lost = ESCAPE.matcher(text)
                 .results()
                 .anyMatch(escape -> escape.group(1).length() == 1 && !ESCAPED.contains(escape.group(1)));
-        String value = unescaped(text).trim();
+        String value = KarafParser.unescaped(text).trim();
         if (lost && matches(value, "(.*)", delivered) != null) {
             return text + " is not allowed: Karaf strips single backslashes from .cfg files; write / or \\\\ instead";
         }

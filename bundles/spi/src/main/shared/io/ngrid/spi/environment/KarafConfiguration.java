@@ -1,31 +1,26 @@
 package io.ngrid.spi.environment;
 
+import io.ngrid.spi.settings.KarafParser;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.lang.reflect.Proxy;
-import java.nio.file.Files;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Dictionary;
 import java.util.HashMap;
 import java.util.Hashtable;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a configuration file outside Karaf, with the same result that Configuration Admin would deliver inside it.
  *
- * <p>It runs the parser and configuration plugins of the installed Karaf, so that syntax, variables and overrides are
+ * <p>It runs the configuration plugins of the installed Karaf, so that placeholders and overrides are
  * not reimplemented. They are called by reflection because the bundle must not import them; the scripts' launcher puts
  * them on the class path.
  */
 public final class KarafConfiguration {
     private static final ClassLoader LOADER = ClassLoader.getSystemClassLoader();
-    private static final String PARSER = "org.apache.felix.utils.properties.TypedProperties";
     private static final String INTERPOLATION = "org.apache.felix.configadmin.plugin.interpolation";
-    private static final String ENV = "env:";
 
     private final Map<String, String> framework = new HashMap<>();
 
@@ -53,31 +48,14 @@ public final class KarafConfiguration {
     /** Returns the properties that the owner of the PID would receive for a file. */
     @SuppressWarnings("JdkObsolete") // the plugins take a Dictionary
     public Map<String, Object> read(String pid, Path file) throws IOException, ReflectiveOperationException {
-        Hashtable<String, Object> properties = new Hashtable<>();
-        parse(file).forEach((key, value) -> properties.put(key.toString(), value));
+        Charset encoding = Charset.forName(
+                framework.getOrDefault("felix.fileinstall.configEncoding", KarafParser.ENCODING.name()));
+        Hashtable<String, Object> properties = new Hashtable<>(KarafParser.resolved(file, encoding, framework::get));
         properties.put("service.pid", pid);
         properties.put("felix.fileinstall.filename", file.toUri().toString());
         override(properties); // first, because an override may contain a placeholder
         interpolate(pid, properties);
         return properties;
-    }
-
-    /** Parses the file and resolves variables such as {@code ${env:X}}. */
-    private Map<?, ?> parse(Path file) throws IOException, ReflectiveOperationException {
-        Class<?> parser = LOADER.loadClass(PARSER);
-        Class<?> callback = LOADER.loadClass(PARSER + "$SubstitutionCallback");
-        Object variables = Proxy.newProxyInstance(
-                LOADER, new Class<?>[] {callback}, (proxy, method, arguments) -> variable((String) arguments[2]));
-        Object parsed = parser.getConstructor(callback).newInstance(variables);
-        String encoding = framework.getOrDefault("felix.fileinstall.configEncoding", "ISO-8859-1");
-        try (Reader reader = new InputStreamReader(Files.newInputStream(file), encoding)) {
-            parser.getMethod("load", Reader.class).invoke(parsed, reader);
-        }
-        return (Map<?, ?>) parsed;
-    }
-
-    private @Nullable String variable(String name) {
-        return name.startsWith(ENV) ? System.getenv(name.substring(ENV.length())) : framework.get(name);
     }
 
     /** Resolves placeholders such as {@code $[env:X]} and {@code $[secret:X]}. */

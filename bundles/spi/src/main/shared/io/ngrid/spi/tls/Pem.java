@@ -1,7 +1,7 @@
 package io.ngrid.spi.tls;
 
+import io.ngrid.spi.UserText;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -40,8 +40,8 @@ public final class Pem {
     private final String text;
     private final List<Block> blocks;
 
-    Pem(byte[] file) {
-        text = new String(file, StandardCharsets.ISO_8859_1);
+    Pem(String text) {
+        this.text = text;
         blocks = BLOCK.matcher(text)
                 .results()
                 .map(block -> new Block(block.group(1), block.group(2)))
@@ -50,16 +50,14 @@ public final class Pem {
 
     /** Whether a block starts but does not end, as in a partially written file. */
     static boolean isIncomplete(byte[] file) {
-        String text = ENCRYPTION_HEADER
-                .matcher(new String(file, StandardCharsets.ISO_8859_1))
-                .replaceAll("");
+        String text = ENCRYPTION_HEADER.matcher(UserText.of(file)).replaceAll("");
         String rest = BLOCK.matcher(text).replaceAll("");
         String lastLine = rest.substring(rest.lastIndexOf('\n') + 1);
         return rest.contains(BEGIN) || (isPem(file) && !lastLine.isEmpty() && BEGIN.startsWith(lastLine));
     }
 
     static boolean isPem(byte[] file) {
-        return new String(file, StandardCharsets.ISO_8859_1).contains(BEGIN);
+        return UserText.of(file).contains(BEGIN);
     }
 
     List<X509Certificate> certificates() throws GeneralSecurityException {

@@ -54,18 +54,21 @@ final class Pkcs12 {
             } catch (IOException second) {
                 e.addSuppressed(second);
             }
-            throw new GeneralSecurityException(explain(file, password != null, e), e);
+            throw new GeneralSecurityException(explain(file, password, e), e);
         }
     }
 
-    private static String explain(byte[] file, boolean hasPassword, IOException failure) {
+    private static String explain(byte[] file, char @Nullable [] password, IOException failure) {
         if (failure.getCause() instanceof UnrecoverableKeyException cause) {
             if (isUnsupported(cause)) {
                 return "this JDK cannot decrypt it (" + cause.getMessage() + "); " + CONVERT;
             }
-            return hasPassword
-                    ? "the password in tls.password.file is wrong"
-                    : "it needs a password; set tls.password.file";
+            if (password == null) {
+                return "it needs a password; set tls.password.file";
+            }
+            String line = new String(password);
+            return "the password in tls.password.file is wrong"
+                    + (line.equals(line.strip()) ? "" : "; the blanks at the ends of its line count as a part of it");
         }
         try {
             Der value = Der.read(file);
@@ -83,7 +86,9 @@ final class Pkcs12 {
                             + CONVERT;
             };
         } catch (GeneralSecurityException e) {
-            return file.length == 0 ? "it is empty" : "it is neither PEM nor a complete PKCS12 file";
+            return file.length == 0
+                    ? "it is empty"
+                    : "it is neither PEM nor a complete PKCS12 file. Save a PEM file in UTF-8, not in UTF-16";
         }
     }
 

@@ -3,6 +3,7 @@ package io.ngrid.spi.tls;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.PeerAddress;
+import io.ngrid.spi.UserText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -74,12 +75,14 @@ public record SetupFile(
         byte[] content = TlsFiles.bytes(file.toString(), file);
         SetupFile setup;
         try {
-            setup = parse(content);
+            setup = parse(withoutLayout(UserText.checked(UserText.of(content))));
         } catch (GeneralSecurityException | ConfigurationException e) {
             throw new IOException(
                     file + " is not a complete setup file, because " + e.getMessage() + ". Copy the node's " + SUFFIX
                             + " file from the directory of ngrid-tls-init",
                     e);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " cannot be read, because " + e.getMessage(), e);
         }
         List<String> problems =
                 CertificatePath.validityProblems(List.of(setup.certificate, setup.authority), Instant.now());
@@ -89,8 +92,7 @@ public record SetupFile(
         return setup;
     }
 
-    private static SetupFile parse(byte[] content) throws GeneralSecurityException {
-        String text = withoutLayout(content);
+    private static SetupFile parse(String text) throws GeneralSecurityException {
         String compact = text.replaceAll("\\s", "");
         Matcher settings = SETTINGS.matcher(compact);
         if (!settings.find()) {
@@ -100,7 +102,7 @@ public record SetupFile(
         if (rest.contains("peers=") || rest.contains("checksum=")) {
             throw new GeneralSecurityException("its settings are repeated, or have other text between them");
         }
-        Pem pem = new Pem(text.getBytes(StandardCharsets.UTF_8));
+        Pem pem = new Pem(text);
         List<X509Certificate> chain = pem.certificates();
         PrivateKey key = chain.size() == 2 ? pem.key(chain.get(0).getPublicKey()) : null;
         if (key == null) {
@@ -125,11 +127,9 @@ public record SetupFile(
         return setup;
     }
 
-    /** Decodes the file, and removes the quotation marks of a reply and the special spaces of formatted mail. */
-    private static String withoutLayout(byte[] content) {
-        boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFF || content[0] == (byte) 0xFE);
-        return new String(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-                .replaceAll("\\p{Cf}", "")
+    /** Removes the quotation marks of a reply and the special spaces of formatted mail. */
+    private static String withoutLayout(String text) {
+        return text.replaceAll("\\p{Cf}", "")
                 .replaceAll("\\p{Zs}", " ")
                 .replaceAll("(?m)^[> \\t]+", "")
                 .replaceAll("-----(BEGIN|END)\\s+", "-----$1 ")

@@ -1,7 +1,7 @@
 package io.ngrid.spi.tls;
 
+import io.ngrid.spi.UserText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -135,7 +135,7 @@ public final class TlsFiles {
     private List<X509Certificate> certificates(String setting, Path file, boolean withKey) throws IOException {
         List<X509Certificate> found = parse(setting, file, () -> {
             if (Pem.isPem(content(file))) {
-                return new Pem(content(file)).certificates();
+                return new Pem(UserText.of(content(file))).certificates();
             }
             Pkcs12 store = Pkcs12.read(content(file), password());
             return withKey ? store.chain() : store.trusted(settings.betweenNodes());
@@ -148,7 +148,7 @@ public final class TlsFiles {
 
     private PrivateKey key(Path file, X509Certificate certificate) throws GeneralSecurityException {
         PrivateKey found = Pem.isPem(content(file))
-                ? new Pem(content(file)).key(certificate.getPublicKey())
+                ? new Pem(UserText.of(content(file))).key(certificate.getPublicKey())
                 : Pkcs12.read(content(file), password()).key(certificate.getPublicKey());
         if (found == null) {
             throw new GeneralSecurityException("it" + missing(file, "private key"));
@@ -169,15 +169,18 @@ public final class TlsFiles {
                 .toList();
     }
 
-    private char @Nullable [] password() {
+    private char @Nullable [] password() throws GeneralSecurityException {
         Path file = settings.passwordFile();
-        return file == null
-                ? null
-                : new String(content(file), StandardCharsets.UTF_8)
-                        .lines()
-                        .findFirst()
-                        .orElse("")
-                        .toCharArray();
+        if (file == null) {
+            return null;
+        }
+        String line = UserText.of(content(file)).lines().findFirst().orElse("");
+        try {
+            return UserText.checked(line).toCharArray();
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException(
+                    "tls.password.file = " + file + " cannot be read, because " + e.getMessage(), e);
+        }
     }
 
     private byte[] content(Path file) {

@@ -128,13 +128,13 @@ class OpensslFilesTest {
         "ec.crt, UTF-8, '', ' \t\n',",
         "ec.crt, UTF-8, 'subject=M\u00FCller\n', '\n',",
         "ec.crt, ISO-8859-1, 'subject=M\u00FCller\n', '\n',",
-        "ec.crt, UTF-16LE, '\uFEFF', '\r\n', neither PEM nor",
+        "ec.crt, UTF-16LE, '\uFEFF', '\r\n', not in UTF-16",
         "password, UTF-8, '', '',",
         "password, UTF-8, '', '\r\n',",
         "password, ISO-8859-1, '', '\nf\u00FCr den Test\n',",
-        "password, UTF-8, '\uFEFF', '\r\n', cannot decrypt",
-        "password, UTF-8, '', ' \r\n', is wrong",
-        "password, UTF-16LE, '\uFEFF', '\r\n', cannot decrypt"
+        "password, UTF-8, '\uFEFF', '\r\n',",
+        "password, UTF-8, '', ' \r\n', the blanks at the ends of its line",
+        "password, UTF-16LE, '\uFEFF', '\r\n', is not encoded in UTF-8"
     })
     void readsFilesAsEditorsSaveThem(String name, Charset charset, String start, String lineEnd, String error)
             throws IOException {

@@ -1,10 +1,9 @@
 package io.ngrid.node.osgi;
 
+import io.ngrid.spi.settings.KarafParser;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** Explains a missing configuration: the file does not exist, Karaf silently failed to parse it, or the configuration was deleted. */
@@ -27,8 +26,8 @@ final class MissingFile {
     }
 
     private static boolean isParsable(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            new Properties().load(in);
+        try {
+            KarafParser.unresolved(file);
             return true;
         } catch (IOException | IllegalArgumentException e) {
             return false;

@@ -5,10 +5,12 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.environment.KarafConfiguration;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.KarafParser;
 import io.ngrid.spi.settings.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -32,12 +34,15 @@ public final class ScriptSetting {
         try {
             System.out.println("ngrid.setting=" + value(arguments[0], Path.of(System.getProperty("karaf.etc"))));
         } catch (ConfigurationException e) {
-            System.err.println("Cannot determine " + arguments[0] + ": " + Printable.message(e.getMessage()));
+            String advice = hasInstallation()
+                    ? ""
+                    : ". " + System.getProperty("karaf.home") + " is not a Karaf installation; set KARAF_HOME";
+            System.err.println("Cannot determine " + arguments[0] + ": " + Printable.message(e.getMessage() + advice));
             System.exit(2);
         }
     }
 
-    private static String value(String key, Path etc) {
+    static String value(String key, Path etc) {
         Path path = etc.resolve(NodeComponent.PID + ".cfg");
         boolean missing = Files.notExists(path);
         ConfigFile file = new ConfigFile(missing ? Map.of("service.pid", NodeComponent.PID) : read(etc, path));
@@ -57,12 +62,27 @@ public final class ScriptSetting {
 
     private static Map<String, Object> read(Path etc, Path file) {
         try {
-            return new KarafConfiguration(etc).read(NodeComponent.PID, file);
+            return hasInstallation() ? new KarafConfiguration(etc).read(NodeComponent.PID, file) : plainValues(file);
         } catch (IOException | ReflectiveOperationException | LinkageError | IllegalArgumentException e) {
             throw new ConfigurationException(
                     file + " cannot be read (" + Objects.requireNonNullElse(e.getCause(), e)
                             + "); pass the data directory and the node ID as arguments",
                     e);
         }
+    }
+
+    private static boolean hasInstallation() {
+        return Files.isDirectory(Path.of(System.getProperty("karaf.home"), "lib", "boot"));
+    }
+
+    /** Without Karaf's plugins, only the instance's directories are known. Other variables stay in place, so their values are refused. */
+    private static Map<String, Object> plainValues(Path file) throws IOException {
+        Map<String, Object> values = KarafParser.unresolved(file);
+        for (String directory : List.of("karaf.base", "karaf.data", "karaf.etc")) {
+            values.replaceAll((key, value) ->
+                    ConfigFile.text(value).replace("${" + directory + "}", System.getProperty(directory)));
+        }
+        values.put("felix.fileinstall.filename", file.toUri().toString());
+        return values;
     }
 }

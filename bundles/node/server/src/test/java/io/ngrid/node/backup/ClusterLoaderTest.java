@@ -443,8 +443,8 @@ class ClusterLoaderTest {
         "UTF-8, '', '\n',",
         "UTF-8, '\uFEFF', '\r\n',",
         "UTF-8, '', ' \t\n\n',",
-        "UTF-16LE, '\uFEFF', '\r\n',",
-        "UTF-16BE, '\uFEFF', '\n',",
+        "UTF-16LE, '\uFEFF', '\r\n', is not encoded in UTF-8",
+        "UTF-16BE, '', '\n', is not encoded in UTF-8",
         "ISO-8859-1, '', '\n', is not encoded in UTF-8"
     })
     void readsAFileAsEditorsSaveIt(Charset charset, String start, String lineEnd, String error) throws IOException {

@@ -348,8 +348,8 @@ class SetupServiceTest {
             for (String changed : copies) {
                 assertThat(SetupFile.read(Files.writeString(copy, changed))).isEqualTo(original);
             }
-            assertThat(SetupFile.read(Files.writeString(copy, text, StandardCharsets.UTF_16)))
-                    .isEqualTo(original);
+            assertThatThrownBy(() -> SetupFile.read(Files.writeString(copy, text, StandardCharsets.UTF_16)))
+                    .hasMessageContainingAll(copy.toString(), "is not encoded in UTF-8");
         }
     }
 

@@ -4,9 +4,9 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.KarafParser;
 import io.ngrid.spi.settings.MergedDeclarations;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -87,9 +85,12 @@ public final class FileChecks {
     }
 
     private static void check(Path file, Result result) throws IOException {
-        Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            properties.load(in);
+        Map<String, Object> properties;
+        try {
+            properties = KarafParser.unresolved(file);
+            if (KarafParser.ignoresLastLine(file)) {
+                result.doubts().add(ignoredLastLine(file));
+            }
         } catch (NoSuchFileException e) {
             return; // deleted meanwhile
         } catch (IllegalArgumentException e) {
@@ -100,14 +101,15 @@ public final class FileChecks {
             return;
         }
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String key : new TreeSet<>(properties.stringPropertyNames())) {
+        for (Map.Entry<String, Object> line : new TreeMap<>(properties).entrySet()) {
+            String key = line.getKey();
             String other = spellings.put(key, key);
             if (other != null) {
                 result.refusals()
                         .add(Printable.message(file.getFileName() + ": " + other + " and " + key
                                 + " are the same key; remove one. Karaf applies no change to this file until then"));
             }
-            invisibleCharacter(file, key, properties.getProperty(key)).ifPresent(result.doubts()::add);
+            invisibleCharacter(file, key, ConfigFile.text(line.getValue())).ifPresent(result.doubts()::add);
         }
         if (!properties.isEmpty()) { // an empty file may be in the middle of a rewrite, and reading it again would wait
             MergedDeclarations.in(file)
@@ -118,6 +120,14 @@ public final class FileChecks {
                     .or(() -> overriddenKeys(file))
                     .ifPresent(result.doubts()::add);
         }
+    }
+
+    private static NodeCondition ignoredLastLine(Path file) {
+        return NodeCondition.of(
+                        FindingType.FILE_AMBIGUOUS,
+                        Printable.message(file.getFileName()
+                                + " ends with a single backslash, so Karaf ignores its last setting"))
+                .withAdvice("Remove that backslash, and write / in paths.");
     }
 
     private static Optional<NodeCondition> overriddenKeys(Path file) {

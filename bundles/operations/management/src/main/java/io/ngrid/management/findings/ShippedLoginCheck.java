@@ -5,12 +5,10 @@ import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.login.JaasLogin;
 import io.ngrid.spi.login.ShippedLogin;
+import io.ngrid.spi.settings.KarafParser;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginException;
@@ -60,13 +58,12 @@ final class ShippedLoginCheck {
     }
 
     private static String storedPassword(Path file) {
-        Properties users = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            users.load(in);
+        try {
+            Object user = KarafParser.unresolved(file).getOrDefault(ShippedLogin.USER, "");
+            return user.toString().split(",", 2)[0].strip();
         } catch (IOException | IllegalArgumentException e) {
             return ""; // Karaf cannot read it either
         }
-        return users.getProperty(ShippedLogin.USER, "").split(",", 2)[0].strip();
     }
 
     private static Answer askRealm() {

@@ -3,6 +3,7 @@ package io.ngrid.management.installer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -291,7 +292,7 @@ final class Installation implements Runnable {
 
     private void warnAboutBootFeatures() throws IOException {
         Path file = etc().resolve("org.apache.karaf.features.cfg");
-        Map<String, String> settings = AccessRules.parse(Files.readString(file));
+        Map<String, String> settings = AccessRules.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
         String boot = settings.getOrDefault("featuresBoot", "");
         if (Pattern.compile("\\bngrid").matcher(boot).find()
                 && !settings.getOrDefault("featuresRepositories", "").contains("/ngrid-features/" + version + "/")) {

@@ -91,6 +91,16 @@ class FileChecksTest {
         assertThat(checked(etc).refusals()).singleElement().asString().contains("io.ngrid.node.cfg", "backslash");
     }
 
+    @ParameterizedTest
+    @CsvSource({"D:/a\\, 1", "D:/a\\|# The end.||, 1", "D:/a\\\\|, 0", "D:/a\\|b|, 0", "D:/a|# b\\, 0"})
+    void reportsALastLineThatKarafIgnores(String value, int findings, @TempDir Path etc) throws IOException {
+        Files.writeString(etc.resolve("io.ngrid.node.cfg"), "backup.directory = " + value.replace("|", "\r\n"));
+
+        assertThat(checked(etc).conditions())
+                .hasSize(findings)
+                .allSatisfy(finding -> assertThat(finding).asString().contains("ends with a single backslash"));
+    }
+
     private static FileChecks checked(Path etc) {
         FileChecks checks = new FileChecks(etc);
         checks.refresh();

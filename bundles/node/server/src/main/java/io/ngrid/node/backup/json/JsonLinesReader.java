@@ -21,18 +21,14 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
+import io.ngrid.spi.UserText;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Value;
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,8 +41,6 @@ import org.jspecify.annotations.Nullable;
 public final class JsonLinesReader {
     /** Enough for an element of 8 MiB in which every character is escaped. */
     private static final int MAX_LINE_LENGTH = 64 << 20;
-
-    private static final char BYTE_ORDER_MARK = 0xFEFF;
 
     private final ContentSink sink;
     private long lines;
@@ -85,23 +79,13 @@ public final class JsonLinesReader {
                             : " does not exist"));
         }
         JsonLinesReader reader = new JsonLinesReader(sink);
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            reader.read(new BufferedReader(new InputStreamReader(in, charset(in).newDecoder())));
+        try (InputStream in = Files.newInputStream(file)) {
+            reader.read(new BufferedReader(UserText.reader(in)));
         } catch (IllegalArgumentException | ConfigurationException | CodecException e) {
             throw new IllegalArgumentException(file + ", line " + Math.max(1, reader.lines) + ": " + e.getMessage(), e);
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(file + " is not encoded in UTF-8, near line " + (reader.lines + 1), e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Windows PowerShell redirects output as UTF-16 with a byte order mark. */
-    private static Charset charset(InputStream in) throws IOException {
-        in.mark(2);
-        int mark = (in.read() << 8) | in.read();
-        in.reset();
-        return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
     private void read(BufferedReader in) throws IOException {
@@ -125,14 +109,14 @@ public final class JsonLinesReader {
             return null;
         }
         lines++;
-        for (c = c == BYTE_ORDER_MARK ? in.read() : c; c >= 0 && c != '\n'; c = in.read()) {
+        for (; c >= 0 && c != '\n'; c = in.read()) {
             if (line.length() == MAX_LINE_LENGTH) {
                 throw new IllegalArgumentException("the line is longer than " + MAX_LINE_LENGTH + " characters");
             }
             line.append((char) c);
         }
         terminated = c == '\n';
-        return line.toString();
+        return UserText.checked(line.toString());
     }
 
     private JsonMembers parse(String line) {
