@@ -37,14 +37,24 @@ public final class Cursor {
     }
 
     private final byte[] bytes;
+    private final int maxNesting;
+    private final long maxValues;
     private int position;
     private int limit;
+    private long values;
 
     /** Reads a range of an array. */
     public Cursor(byte[] bytes, int from, int to) {
+        this(bytes, from, to, MAX_NESTING, Long.MAX_VALUE);
+    }
+
+    /** Reads a range of an array, with limits on the depth and on the total number of the values that it skips. */
+    public Cursor(byte[] bytes, int from, int to, int maxNesting, long maxValues) {
         this.bytes = bytes;
         this.position = from;
         this.limit = to;
+        this.maxNesting = maxNesting;
+        this.maxValues = maxValues;
     }
 
     /** The index of the next byte in the array. */
@@ -181,6 +191,7 @@ public final class Cursor {
     }
 
     private void skipContent(int code, int depth) {
+        count(1);
         if (!CODES.get(code)) {
             throw malformed("0x" + Integer.toHexString(code) + " is not a type");
         }
@@ -220,18 +231,27 @@ public final class Cursor {
             inner = skipDescriptor(inner);
         }
         int element = (int) unsigned(1);
+        // Elements without content, such as true, are all alike, and a few bytes could declare millions of them.
+        long distinct = element < 0x50 ? Math.min(count, 1) : count;
+        count(count - distinct);
         if (count > bytes.length) {
             throw malformed("an array has more elements than the message has bytes");
         }
-        // Elements without content, such as true, are all alike, and a few bytes could declare millions of them.
-        for (long left = element < 0x50 ? Math.min(count, 1) : count; left > 0; left--) {
+        for (long left = distinct; left > 0; left--) {
             skipContent(element, inner);
         }
     }
 
+    private void count(long further) {
+        values += further;
+        if (values > maxValues) {
+            throw malformed("there are more than " + maxValues + " values");
+        }
+    }
+
     private int deeper(int depth) {
-        if (depth == MAX_NESTING) {
-            throw malformed("values are nested more than " + MAX_NESTING + " levels deep");
+        if (depth == maxNesting) {
+            throw malformed("values are nested more than " + maxNesting + " levels deep");
         }
         return depth + 1;
     }

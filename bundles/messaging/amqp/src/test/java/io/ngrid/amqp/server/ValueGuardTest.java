@@ -14,15 +14,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ValueGuardTest {
     @ParameterizedTest
     @CsvSource({
-        "d0 7fffffff 00000001, more content",
-        "d0 00000004 7fffffff, more content",
-        "b0 ffffffff, more content",
+        "d0 7fffffff 00000001, longer than what contains it",
+        "d0 00000004 7fffffff, longer than what contains it",
+        "b0 ffffffff, longer than what contains it",
         "f0 00000005 7fffffff 40, more than 1000 values",
-        "c0 03 01 40 40, shorter than it declares",
-        "c0 02 01 a1 01 78, more content",
-        "e0 01 00, more content",
-        "01, not a type code",
-        "00 53, more content"
+        "c0 03 01 40 40, shorter than its declared size",
+        "c0 02 01 a1 01 78, longer than what contains it",
+        "e0 01 00, longer than what contains it",
+        "01, not a type",
+        "00 53, longer than what contains it"
     })
     void refusesDeclarationsThatTheContentDoesNotMatch(String hex, String reason) {
         byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
@@ -34,7 +34,7 @@ class ValueGuardTest {
     @Test
     void acceptsValuesUpToTheLimits() {
         Object nested = "text";
-        for (int depth = 1; depth < ValueGuard.MAX_DEPTH; depth++) {
+        for (int depth = 0; depth < ValueGuard.MAX_DEPTH; depth++) {
             nested = List.of(nested);
         }
         byte[] deepest = RawClient.encode(nested);
