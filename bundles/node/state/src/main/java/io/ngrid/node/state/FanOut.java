@@ -75,7 +75,14 @@ public final class FanOut {
         }
     }
 
-    static List<? extends Action> parts(Action action) {
+    /** Whether an action offers to a topic. */
+    public static boolean publishes(Action action) {
+        return parts(action).stream()
+                .anyMatch(part -> part instanceof QueueAction.Adding offer && Names.isTopic(offer.queue()));
+    }
+
+    /** The steps or offers of a composite action, or else the action itself. */
+    public static List<? extends Action> parts(Action action) {
         if (action instanceof CompositeAction.Idempotent once) {
             return parts(once.action());
         }

@@ -1,15 +1,16 @@
 package io.ngrid.node.loop.apply;
 
+import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.state.ChangedNames;
+import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -134,17 +135,28 @@ public final class ApplyScheduler {
      */
     private boolean isCheap(LogEntry entry) {
         return switch (entry.kind()) {
-            case COMMAND -> CommandCodec.isCheap(entry.payload()) && !mayPublish(entry);
+            case COMMAND -> CommandCodec.isCheap(entry.payload()) && !publishes(entry);
             case NO_OP -> EpochStart.bridgedBy(entry) == 0 && !EpochStart.isPlanned(entry); // else it extends leases
             case TICK -> true;
             default -> false;
         };
     }
 
-    /** The work of a publication grows with the subscriptions [Q36]. Searching for the name of a topic is cheaper than decoding. */
-    private boolean mayPublish(LogEntry entry) {
-        return !state().subscriptions().byTopic().isEmpty()
-                && new String(entry.payload(), StandardCharsets.ISO_8859_1).contains("topic:");
+    /** The work of a publication grows with the subscriptions [Q36]. Only small entries get here, so decoding them is cheap. */
+    private boolean publishes(LogEntry entry) {
+        if (state().subscriptions().byTopic().isEmpty()) {
+            return false;
+        }
+        Command command;
+        try {
+            command = CommandCodec.decode(entry.payload());
+        } catch (IllegalArgumentException e) {
+            return false; // a malformed command has no effect
+        }
+        if (command instanceof Command.Batch batch) { // the actions of a step have the same destination
+            return batch.steps().stream().anyMatch(step -> FanOut.publishes(step.action(0)));
+        }
+        return command instanceof Command.Execute execute && FanOut.publishes(execute.action());
     }
 
     private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, ChangedNames names) {

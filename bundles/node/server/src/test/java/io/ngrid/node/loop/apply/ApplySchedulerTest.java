@@ -9,6 +9,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
@@ -22,6 +23,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.ChangeLog;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,6 +32,8 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A small entry can be much work and memory, if it has publications [Q36]. */
 class ApplySchedulerTest {
@@ -117,6 +121,32 @@ class ApplySchedulerTest {
 
         offer(Names.ofTopic("t"));
         scheduler.committed(log.size());
+        assertThat(scheduler.state().appliedIndex()).isEqualTo(log.size() - 1);
+    }
+
+    @Test
+    void theTextOfAnElementDoesNotSelectTheLane() {
+        append(new QueueAction.Offer("s0", List.of(Names.ofTopic("t").getBytes(StandardCharsets.UTF_8))));
+        scheduler.committed(log.size());
+
+        assertThat(scheduler.state().appliedIndex()).isEqualTo(log.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void publicationInABatchIsNotAppliedOnTheEventLoop(boolean atomic) {
+        List<Action> offers = List.of(
+                new QueueAction.Offer("s0", List.of(new byte[1])),
+                new QueueAction.Offer(Names.ofTopic("t"), List.of(new byte[1])));
+        List<Command.Step> steps =
+                Command.steps(atomic ? List.of(new CompositeAction.Atomically(List.of(), offers)) : offers);
+        long sequence = log.size() - 1;
+        append(
+                EntryKind.COMMAND,
+                CommandCodec.encode(
+                        new Command.Batch(LeaderScript.SESSION, sequence, sequence, List.of(), List.of(), steps)));
+        scheduler.committed(log.size());
+
         assertThat(scheduler.state().appliedIndex()).isEqualTo(log.size() - 1);
     }
 
