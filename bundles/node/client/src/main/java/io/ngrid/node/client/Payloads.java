@@ -3,6 +3,8 @@ package io.ngrid.node.client;
 import io.ngrid.api.Codec;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.FanOut;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -82,9 +84,7 @@ public final class Payloads {
 
     /** Rejects an atomic step that is too large. */
     static void checkStep(CompositeAction.Atomically step) {
-        long bytes = step.bytes()
-                + (long) PART_OVERHEAD
-                        * (step.conditions().size() + step.steps().size());
+        long bytes = size(step);
         if (bytes > MAX_BYTES) {
             throw tooLarge("an atomic step (with " + PART_OVERHEAD + " bytes of overhead per part)", bytes);
         }
@@ -93,11 +93,25 @@ public final class Payloads {
     /** Rejects a batch of offers that is too large. A single element has no overhead, as in {@link #encodeAll}. */
     static void checkBatch(CompositeAction.OfferEach batch) {
         int count = batch.offers().size();
-        long bytes = batch.bytes() + (long) PART_OVERHEAD * count;
+        long bytes = size(batch);
         if (bytes > MAX_BYTES && count > 1) {
             throw tooLarge(
                     count + " elements (with their options and " + PART_OVERHEAD + " bytes of overhead each)", bytes);
         }
+    }
+
+    /** The size of an action that counts towards {@link #MAX_BYTES}, with the overhead of its parts. */
+    static long size(Action action) {
+        if (action instanceof CompositeAction.Idempotent once) {
+            return once.producer().length() + size(once.action());
+        }
+        long parts = action instanceof CompositeAction.Atomically step
+                ? step.conditions().size()
+                : 0;
+        for (Action part : FanOut.parts(action)) {
+            parts += part instanceof QueueAction.Adding offer ? offer.count() : 1;
+        }
+        return action.bytes() + PART_OVERHEAD * parts;
     }
 
     public static long size(byte[] part) {

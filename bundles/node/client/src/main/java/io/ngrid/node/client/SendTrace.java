@@ -5,6 +5,7 @@ import io.ngrid.api.consumer.Tracing;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +47,8 @@ public final class SendTrace {
 
     /** Returns the action with the headers of the spans, as far as they fit. It does not call the hook, so any thread can use it. */
     public Action addTo(Action action) {
-        return headers.isEmpty() ? action : TraceHeaders.add(action, headers, client.level(), client.state());
+        GridState state = client.state(); // without it, the limits of the queues are unknown
+        return headers.isEmpty() || state == null ? action : TraceHeaders.add(action, headers, state);
     }
 
     /** Writes the action with the headers, and ends the spans. */

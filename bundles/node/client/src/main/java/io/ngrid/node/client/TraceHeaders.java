@@ -8,21 +8,23 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
+import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.RoomDemand;
+import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the headers of spans to the elements of an action. The action keeps its type and its unmatched selectors, so its result and its
  * subscriptions stay the same. Headers that exceed a limit are omitted, because a broken trace is better than a failed call.
+ *
+ * <p>The headers come last, and not when an envelope is built. Selectors must not see them, and only the complete action shows whether they fit.
  */
 final class TraceHeaders {
     private TraceHeaders() {}
@@ -41,12 +43,8 @@ final class TraceHeaders {
      * Adds all headers, or else only the first of each span, or else none.
      *
      * @param headers those of each destination's span
-     * @param level the cluster's feature level, or {@link GridClient#UNKNOWN}
      */
-    static Action add(Action action, Map<String, Map<String, String>> headers, int level, @Nullable GridState state) {
-        if (level < FeatureLevel.OFFER_OPTIONS) { // an older node would pass the envelope to the codec
-            return action;
-        }
+    static Action add(Action action, Map<String, Map<String, String>> headers, GridState state) {
         int most = headers.values().stream().mapToInt(Map::size).max().orElse(0);
         for (int count = most; count > 0; count--) {
             int limit = count;
@@ -81,29 +79,23 @@ final class TraceHeaders {
         return (long) header.getKey().length() + header.getValue().length();
     }
 
-    private static boolean fits(Action action, @Nullable GridState state) {
-        return action.bytes() + (long) Payloads.PART_OVERHEAD * parts(action) <= Payloads.MAX_BYTES
-                && (state == null || fitsDestinations(action, state));
+    private static boolean fits(Action action, GridState state) {
+        return Payloads.size(action) <= Payloads.MAX_BYTES
+                && WriteCost.of(state, action).bytes() <= DistributedTopic.MAX_FAN_OUT_BYTES
+                && fitsCapacities(action, state);
     }
 
-    /** Assumes that a publication reaches every subscription. With its headers, a copy exceeds the minimum size that it counts. */
-    private static boolean fitsDestinations(Action action, GridState state) {
-        Map<String, Long> bytes = new HashMap<>();
-        offers(action).forEach(offer -> bytes.merge(offer.queue(), offer.bytes(), Long::sum));
-        Map<String, Long> received = new HashMap<>();
-        long fanOut = 0;
-        for (Map.Entry<String, Long> destination : bytes.entrySet()) {
-            List<QueueState> queues = queuesOf(destination.getKey(), state);
-            fanOut += Names.isTopic(destination.getKey()) ? destination.getValue() * queues.size() : 0;
-            for (QueueState queue : queues) {
-                long total = received.merge(queue.settings().name(), destination.getValue(), Long::sum);
-                Long capacity = queue.settings().deliveries().capacityBytes();
-                if (capacity != null && total > capacity) {
-                    return false;
-                }
-            }
-        }
-        return fanOut <= DistributedTopic.MAX_FAN_OUT_BYTES;
+    private static boolean fitsCapacities(Action action, GridState state) {
+        return offers(action)
+                .map(QueueAction.Adding::queue)
+                .distinct()
+                .flatMap(destination -> queuesOf(destination, state).stream())
+                .map(QueueState::settings)
+                .allMatch(queue -> {
+                    Long capacity = queue.deliveries().capacityBytes();
+                    return capacity == null
+                            || RoomDemand.of(state, action, queue.name()).bytes() <= capacity;
+                });
     }
 
     private static List<QueueState> queuesOf(String destination, GridState state) {
@@ -112,24 +104,10 @@ final class TraceHeaders {
                 : Stream.ofNullable(state.queue(destination)).toList();
     }
 
-    private static int parts(Action action) {
-        if (action instanceof CompositeAction.Idempotent once) {
-            return parts(once.action());
-        } else if (action instanceof CompositeAction.Atomically step) {
-            return step.conditions().size() + step.steps().size();
-        }
-        return offers(action).mapToInt(QueueAction.Adding::count).sum();
-    }
-
-    private static Stream<? extends QueueAction.Adding> offers(Action action) {
-        if (action instanceof CompositeAction.Idempotent once) {
-            return offers(once.action());
-        } else if (action instanceof CompositeAction.Atomically step) {
-            return step.steps().stream().flatMap(TraceHeaders::offers);
-        } else if (action instanceof CompositeAction.OfferEach each) {
-            return each.offers().stream();
-        }
-        return action instanceof QueueAction.Adding offer ? Stream.of(offer) : Stream.empty();
+    private static Stream<QueueAction.Adding> offers(Action action) {
+        return FanOut.parts(action).stream()
+                .filter(QueueAction.Adding.class::isInstance)
+                .map(QueueAction.Adding.class::cast);
     }
 
     private static Stream<Slice> bodies(QueueAction.Adding offer) {
