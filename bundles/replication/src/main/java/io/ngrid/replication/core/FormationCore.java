@@ -115,6 +115,11 @@ public final class FormationCore implements Formation {
     }
 
     @Override
+    public boolean hasAmbiguousAddress() {
+        return list.ambiguous() != null;
+    }
+
+    @Override
     public long nextTickNanos() {
         boolean polling = entry == null
                 && (options.peers().isEmpty() || !peers.connected().isEmpty());

@@ -119,6 +119,23 @@ class AmbiguousPeersTest {
         assertNoneForms("grid");
     }
 
+    /** Its leader must not take the node that has answered for all that are listed [M2]. */
+    @Test
+    void aNodeWithAClusterStillNoticesAnAddressThatLeadsToAnotherNode() {
+        start(2, "name-1", "name-2");
+        for (int from = 1; from <= 2; from++) {
+            leads(from, "name-1", 1, EXACT);
+            leads(from, "name-2", 2, UNCONFIRMED);
+        }
+        assertAllForm();
+        assertThat(sim.node(1).core.hasAmbiguousAddress()).isFalse();
+
+        sim.add(3, List.of(), 0);
+        leads(1, "name-2", 3, UNCONFIRMED);
+
+        assertThat(sim.node(1).core.hasAmbiguousAddress()).isTrue();
+    }
+
     @Test
     void otherNamesOfDifferentNodesFormOneCluster() {
         start(3, "name-1", "name-2", "name-3");

@@ -37,4 +37,12 @@ public interface Formation {
      * @return true if excluded
      */
     boolean isExcluded();
+
+    /**
+     * Whether a listed address may stand for several nodes, so that the nodes that have answered may not be all. It is also known after the
+     * cluster has formed.
+     *
+     * @return true if such an address would prevent formation
+     */
+    boolean hasAmbiguousAddress();
 }

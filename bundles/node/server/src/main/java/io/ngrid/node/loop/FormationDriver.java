@@ -107,6 +107,11 @@ final class FormationDriver {
         return formation != null && formation.isExcluded();
     }
 
+    /** See {@link Formation#hasAmbiguousAddress}. */
+    boolean hasAmbiguousAddress() {
+        return formation == null || formation.hasAmbiguousAddress();
+    }
+
     private void perform(List<FormationEffect> effects) {
         for (FormationEffect effect : effects) {
 

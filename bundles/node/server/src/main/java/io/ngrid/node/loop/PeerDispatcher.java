@@ -69,7 +69,7 @@ final class PeerDispatcher implements TransportListener {
     @Override
     public void resolved(PeerAddress address, Member member, AddressKind kind) {
         dispatch(() -> {
-            node.configuredPeers.resolved(address, member, kind);
+            node.configuredPeers.resolved(address, member);
             supervisor.formation.handle(new FormationEvent.Resolved(address, member, kind));
         });
     }

@@ -48,11 +48,12 @@ final class InitialVoters {
      * fresh.
      *
      * @param restored whether the cluster was founded from a restored backup, at which time they were all fresh [M10]
+     * @param ambiguous whether a listed address may stand for several nodes, of which only one has answered [M1]
      */
     @Nullable
-    VoterSet choose(Configuration configuration, boolean restored) {
+    VoterSet choose(Configuration configuration, boolean restored, boolean ambiguous) {
         if (configuration.allVoters().size() > 1
-                || ((replicationQuorum == 1 || peers.hasSharedAddress()) && !restored)
+                || ((replicationQuorum == 1 || ambiguous) && !restored)
                 || !peers.unresolved().isEmpty()) {
             return null;
         }

@@ -94,15 +94,19 @@ public final class MembershipController {
         initial.onHeartbeat(from, heartbeat);
     }
 
-    /** @param restored whether this node has founded the cluster from a restored backup, and waits for its voters [M10] */
-    public void tick(ReplicatedGroup group, boolean restored, long now) {
+    /**
+     * @param restored whether this node has founded the cluster from a restored backup, and waits for its voters [M10]
+     * @param ambiguous whether a listed address may stand for several nodes [M1]
+     */
+    public void tick(ReplicatedGroup group, boolean restored, boolean ambiguous, long now) {
         checkPending(group, now);
         if (now - checkedNanos < CHECK_INTERVAL_NANOS || !canPropose(group)) {
             return;
         }
         checkedNanos = now;
         Configuration current = group.configuration();
-        if (promoteInitialVoters(group, current, restored) || restored) { // any other voter would end the wait
+        if (promoteInitialVoters(group, current, restored, ambiguous)
+                || restored) { // any other voter would end the wait
             return;
         }
         List<Member> learners = connections.members().stream()
@@ -129,8 +133,9 @@ public final class MembershipController {
         }
     }
 
-    private boolean promoteInitialVoters(ReplicatedGroup group, Configuration current, boolean restored) {
-        VoterSet voters = initial.choose(current, restored);
+    private boolean promoteInitialVoters(
+            ReplicatedGroup group, Configuration current, boolean restored, boolean ambiguous) {
+        VoterSet voters = initial.choose(current, restored, ambiguous);
         if (voters == null) {
             return false;
         }

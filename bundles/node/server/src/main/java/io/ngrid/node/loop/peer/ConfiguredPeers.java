@@ -4,7 +4,6 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.Member;
-import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.Refusal;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +20,6 @@ public final class ConfiguredPeers {
     private final List<PeerAddress> addresses;
     private final Map<PeerAddress, Member> members = new ConcurrentHashMap<>();
     private final Map<PeerAddress, Long> foreignNanos = new HashMap<>();
-    private boolean hasSharedAddress;
 
     public ConfiguredPeers(NGridConfig config) {
         this.addresses = remoteAddresses(config);
@@ -39,9 +37,8 @@ public final class ConfiguredPeers {
                 .toList();
     }
 
-    public void resolved(PeerAddress address, Member member, AddressKind kind) {
+    public void resolved(PeerAddress address, Member member) {
         members.put(address, member);
-        hasSharedAddress |= kind == AddressKind.SHARED;
         foreignNanos.remove(address);
     }
 
@@ -62,11 +59,6 @@ public final class ConfiguredPeers {
                 .filter(member -> member != null && !member.equals(self))
                 .distinct()
                 .toList();
-    }
-
-    /** Whether an address has stood for several nodes, so that {@link #members} lacks some. */
-    public boolean hasSharedAddress() {
-        return hasSharedAddress;
     }
 
     /** The IDs of the nodes last seen at any address. Any thread. */
