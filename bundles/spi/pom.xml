@@ -82,6 +82,7 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/private-libraries</outputDirectory>
+              <markersDirectory>${project.build.directory}/private-libraries</markersDirectory>
             </configuration>
           </execution>
         </executions>
