@@ -515,10 +515,10 @@ final class Mesh {
     private void met(Dialer dialer, Connection connection, boolean self) {
         PeerAddress address = dialer.configured();
         NodeInfo node = connection.remoteHandshake().node();
-        Route.Target target = new Route.Target(
-                node.host(), self ? local.listening() : Route.fixedAddress(node.host()), node.port(), self);
-        AddressKind kind =
-                address == null ? AddressKind.EXACT : connection.route(dialer).classify(address, target);
+        InetAddress listening = self ? local.listening() : Route.fixedAddress(node.host());
+        AddressKind kind = address == null
+                ? AddressKind.EXACT
+                : connection.route(dialer).classify(address, node.host(), node.port(), listening, self);
         if (dialer.onHandshake(connection.member(), self, kind) && address != null) {
             listener.resolved(address, connection.member(), kind);
         }

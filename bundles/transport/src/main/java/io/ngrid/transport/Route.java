@@ -15,14 +15,6 @@ import shaded.io.ngrid.transport.netty.util.NetUtil;
  */
 record Route(InetAddress from, InetAddress to, boolean isOneOfSeveral) {
 
-    /**
-     * The node that has answered.
-     *
-     * @param host its setting {@code host}
-     * @param listening the IP address on which it listens, or null if that is unknown
-     */
-    record Target(String host, @Nullable InetAddress listening, int port, boolean isSelf) {}
-
     /** Returns the IP address of a literal or of {@code localhost}, or null for a name that needs a lookup. */
     static @Nullable InetAddress fixedAddress(String host) {
         return host.equalsIgnoreCase("localhost")
@@ -30,7 +22,13 @@ record Route(InetAddress from, InetAddress to, boolean isOneOfSeveral) {
                 : NetUtil.createInetAddressFromIpAddressString(host);
     }
 
-    AddressKind classify(PeerAddress address, Target target) {
+    /**
+     * Classifies a configured address by the node that has answered there.
+     *
+     * @param host that node's setting {@code host}
+     * @param listening the IP address on which it listens, or null if that is unknown
+     */
+    AddressKind classify(PeerAddress address, String host, int port, @Nullable InetAddress listening, boolean isSelf) {
         if (address.id() != null) {
             return AddressKind.EXACT;
         }
@@ -38,12 +36,12 @@ record Route(InetAddress from, InetAddress to, boolean isOneOfSeveral) {
         if (isOneOfSeveral && !isFixed) {
             return AddressKind.SHARED;
         }
-        boolean isHost = address.host().equalsIgnoreCase(target.host());
-        boolean isDirect = address.port() == target.port() && (isHost || reaches(target.listening()));
+        boolean isHost = address.host().equalsIgnoreCase(host);
+        boolean isDirect = address.port() == port && (isHost || reaches(listening));
         if (isDirect && (isFixed || isHost)) {
-            return target.isSelf() && isFixed && to.isLoopbackAddress() ? AddressKind.OWN_LOOPBACK : AddressKind.EXACT;
+            return isSelf && isFixed && to.isLoopbackAddress() ? AddressKind.OWN_LOOPBACK : AddressKind.EXACT;
         }
-        return target.isSelf() && !isDirect && !isFixed && !isHost ? AddressKind.SHARED : AddressKind.UNCONFIRMED;
+        return isSelf && !isDirect && !isFixed && !isHost ? AddressKind.SHARED : AddressKind.UNCONFIRMED;
     }
 
     private boolean reaches(@Nullable InetAddress listening) {

@@ -45,7 +45,7 @@ class RouteTest {
             throws Exception {
         Route route = new Route(InetAddress.getByName("10.0.0.1"), dialed, several);
 
-        assertThat(route.classify(PeerAddress.parse(address), new Route.Target(host, listening, 7400, self)))
+        assertThat(route.classify(PeerAddress.parse(address), host, 7400, listening, self))
                 .isEqualTo(kind);
     }
 }

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
     private static final Path ARCHITECTURE = ROOT.resolve("docs/internals/architecture.md");
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("(?m)(?:]\\(|^\\[[\\w-]+]: )([^)\\s]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
 
@@ -166,7 +165,7 @@ class DocumentationTest {
     }
 
     private static List<String> brokenLinks(Path page, String text) {
-        return matches(LINK, CODE_BLOCK.matcher(text).replaceAll("")).stream()
+        return matches(LINK, Manual.CODE_BLOCK.matcher(text).replaceAll("")).stream()
                 .map(link -> link.group(1))
                 .filter(target -> !target.matches("https?://.*"))
                 .filter(target -> target.startsWith("#")
@@ -192,7 +191,7 @@ class DocumentationTest {
 
     /** Follows GitHub's rule: lower case, no punctuation, hyphens for spaces. */
     private static Set<String> anchors(String text) {
-        return matches(HEADING, CODE_BLOCK.matcher(text).replaceAll("")).stream()
+        return matches(HEADING, Manual.CODE_BLOCK.matcher(text).replaceAll("")).stream()
                 .map(heading -> heading.group(1)
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^\\w\\- ]", "")

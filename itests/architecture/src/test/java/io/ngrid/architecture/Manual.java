@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 final class Manual {
     static final Path ROOT = root();
 
+    /** The groups are the indentation, the language and the content. */
+    static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^( *)```([^\n]*)\n(.*?)^\\1```$");
+
     private static final List<Path> FILES = listFiles();
 
     private Manual() {}

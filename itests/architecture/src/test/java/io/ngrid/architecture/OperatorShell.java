@@ -9,6 +9,9 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.felix.gogo.runtime.Token;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.threadio.ThreadIO;
+import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.console.Command;
 import org.apache.karaf.shell.impl.action.command.ManagerImpl;
 import org.apache.karaf.shell.impl.console.HeadlessSessionImpl;
@@ -108,6 +112,16 @@ final class OperatorShell {
             System.setOut(original);
         }
         return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /** The names of a command's options, including the inherited ones. */
+    static Set<String> options(Class<?> command) {
+        return Stream.<Class<?>>iterate(command, Objects::nonNull, Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .map(field -> field.getAnnotation(Option.class))
+                .filter(Objects::nonNull)
+                .map(Option::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     static Class<?> commandClass(String name) throws ClassNotFoundException {

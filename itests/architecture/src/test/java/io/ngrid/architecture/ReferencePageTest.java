@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /** docs/reference/commands.md lists exactly the commands and options of the product. */
 class ReferencePageTest {
     private static final String COMMAND = "org.apache.karaf.shell.api.action.Command";
-    private static final String OPTION = "org.apache.karaf.shell.api.action.Option";
 
     private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\| `ngrid:([a-z-]+)([^`]*)`");
     private static final Pattern OPTION_NAME = Pattern.compile("--[a-z-]+");
@@ -32,7 +31,7 @@ class ReferencePageTest {
             if (type.isAnnotatedWith(COMMAND)) {
                 String name =
                         (String) type.getAnnotationOfType(COMMAND).get("name").orElseThrow();
-                actual.put(name, options(type));
+                actual.put(name, OperatorShell.options(type.reflect()));
             }
         }
 
@@ -56,13 +55,5 @@ class ReferencePageTest {
         assertThat(Manual.files("(features/src/main|karaf-assembly/src/main/resources)/bin/ngrid-(?!env)[^.]*"))
                 .isNotEmpty()
                 .allSatisfy(script -> assertThat(page).contains("`" + script.getFileName()));
-    }
-
-    private static Set<String> options(JavaClass command) {
-        return command.getAllFields().stream()
-                .filter(field -> field.isAnnotatedWith(OPTION))
-                .map(field ->
-                        (String) field.getAnnotationOfType(OPTION).get("name").orElseThrow())
-                .collect(toCollection(TreeSet::new));
     }
 }

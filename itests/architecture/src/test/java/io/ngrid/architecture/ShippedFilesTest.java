@@ -28,6 +28,18 @@ class ShippedFilesTest {
     private static final Pattern ROW = Pattern.compile("^\\| `([a-zA-Z.]+)` \\| (?:`([^`]*)` )?\\|");
     private static final Pattern SET = Pattern.compile("^([a-zA-Z.]+) *=(.*)$");
 
+    /** A stock Karaf gets only the first script, and Karaf's own scripts run the second, so they cannot share the pattern. */
+    @Test
+    void bothScriptsRemoveTheSameAgentOptions() {
+        String pattern = Manual.matches(
+                        Pattern.compile("ngrid_unwanted='(.+)'"),
+                        Manual.read("karaf-assembly/src/build/tool-options.sh"))
+                .get(0)
+                .group(1);
+
+        assertThat(Manual.read("features/src/main/bin/ngrid-env")).contains("(" + pattern + ")");
+    }
+
     @Test
     void amqpFileSelectsTheDefaults() throws Exception {
         Map<String, String> amqp = file("io.ngrid.amqp.cfg");

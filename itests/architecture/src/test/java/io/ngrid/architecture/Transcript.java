@@ -12,17 +12,16 @@ import java.util.regex.Pattern;
  */
 record Transcript(String page, String command, List<String> output) {
     private static final String PROMPT = "karaf@root()> ";
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```[^\n]*\n(.*?)^\\1```$");
     private static final Pattern RULE = Pattern.compile("-{2,}(?:(?: {2}|\\+)-{2,})+");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
     /** A table in a block without a command gives a transcript with an empty command. */
     static List<Transcript> parse(String page, String text) {
         List<Transcript> all = new ArrayList<>();
-        for (MatchResult block : Manual.matches(BLOCK, text)) {
+        for (MatchResult block : Manual.matches(Manual.CODE_BLOCK, text)) {
             Transcript current = new Transcript(page, "", new ArrayList<>());
             all.add(current);
-            for (String indented : block.group(2).lines().toList()) {
+            for (String indented : block.group(3).lines().toList()) {
                 String line = indented.replaceFirst("^" + block.group(1), "");
                 if (line.startsWith(PROMPT) || line.matches("ngrid:[a-z-]+( .*)?")) {
                     String command = line.replace(PROMPT, "").replaceFirst(" +# .*", "");

@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Action;
-import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.impl.action.command.DefaultActionPreparator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,13 +206,7 @@ class TranscriptsTest {
 
     private static String optionsOfCommand(String name) {
         try {
-            return Stream.<Class<?>>iterate(
-                            OperatorShell.commandClass(name), type -> type != null, Class::getSuperclass)
-                    .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                    .map(field -> field.getAnnotation(Option.class))
-                    .filter(option -> option != null)
-                    .map(Option::name)
-                    .collect(Collectors.joining(" ", "--help ", ""));
+            return "--help " + String.join(" ", OperatorShell.options(OperatorShell.commandClass(name)));
         } catch (ClassNotFoundException e) {
             return "";
         }

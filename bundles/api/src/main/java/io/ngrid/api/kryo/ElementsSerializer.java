@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Serializes a collection as a sequence of elements. */
 final class ElementsSerializer extends Serializer<Collection<?>> {
@@ -29,15 +30,19 @@ final class ElementsSerializer extends Serializer<Collection<?>> {
 
     @Override
     public void write(Kryo kryo, Output output, Collection<?> collection) {
+        Object[] elements = collection.toArray();
         if (WrappedKeys.isWrapper(collection) && collection instanceof Set<?> set) {
-            WrappedKeys.check(set, set);
+            WrappedKeys.check(set, set, elements, UnaryOperator.identity());
         }
-        write(kryo, output, collection, sorted);
+        writeSnapshot(kryo, output, elements, sorted);
     }
 
     /** Writes a snapshot, because another thread may modify the collection concurrently. */
     static void write(Kryo kryo, Output output, Collection<?> collection, boolean sorted) {
-        Object[] elements = collection.toArray();
+        writeSnapshot(kryo, output, collection.toArray(), sorted);
+    }
+
+    private static void writeSnapshot(Kryo kryo, Output output, Object[] elements, boolean sorted) {
         output.writeVarInt(elements.length, true);
         if (!sorted) {
             for (Object element : elements) {

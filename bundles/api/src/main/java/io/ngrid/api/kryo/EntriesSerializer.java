@@ -25,15 +25,19 @@ final class EntriesSerializer extends Serializer<Map<?, ?>> {
 
     @Override
     public void write(Kryo kryo, Output output, Map<?, ?> map) {
+        Object[] entries = map.entrySet().toArray();
         if (WrappedKeys.isWrapper(map)) {
-            WrappedKeys.check(map, map.keySet());
+            WrappedKeys.check(map, map.keySet(), entries, entry -> ((Map.Entry<?, ?>) entry).getKey());
         }
-        write(kryo, output, map, sorted);
+        writeSnapshot(kryo, output, entries, sorted);
     }
 
     /** Writes a snapshot, because another thread may modify the map concurrently. */
     static void write(Kryo kryo, Output output, Map<?, ?> map, boolean sorted) {
-        Object[] entries = map.entrySet().toArray();
+        writeSnapshot(kryo, output, map.entrySet().toArray(), sorted);
+    }
+
+    private static void writeSnapshot(Kryo kryo, Output output, Object[] entries, boolean sorted) {
         output.writeVarInt(entries.length, true);
         byte[][] encoded = new byte[sorted ? entries.length : 0][];
         for (int i = 0; i < entries.length; i++) {

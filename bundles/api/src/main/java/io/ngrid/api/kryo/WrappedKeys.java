@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Finds a map or set that ignores letter case inside a JDK wrapper. The wrapper hides its comparator, so its {@link PlainForm} would not have it. */
 final class WrappedKeys {
@@ -14,16 +15,17 @@ final class WrappedKeys {
      * Rejects a wrapper that finds a key under another spelling.
      *
      * @param keys the wrapper if it is a set, otherwise its keys
+     * @param items the snapshot of its elements or entries that is about to be written
      */
-    static void check(Object wrapper, Set<?> keys) {
-        for (Object key : keys.toArray()) {
-            if (!(key instanceof String text)) {
+    static void check(Object wrapper, Set<?> keys, Object[] items, UnaryOperator<Object> keyOf) {
+        for (Object item : items) {
+            if (!(keyOf.apply(item) instanceof String text)) {
                 return;
             }
             String upper = text.toUpperCase(Locale.ROOT);
             String other = upper.equals(text) ? text.toLowerCase(Locale.ROOT) : upper;
             if (!other.equals(text)) {
-                if (finds(keys, other) && Arrays.stream(keys.toArray()).noneMatch(other::equals)) {
+                if (finds(keys, other) && Arrays.stream(items).map(keyOf).noneMatch(other::equals)) {
                     throw UnsupportedValueException.lossy(
                             "the " + wrapper.getClass().getName()
                                     + " would no longer ignore letter case; store the TreeMap or TreeSet itself, or wrap it as a sorted one");

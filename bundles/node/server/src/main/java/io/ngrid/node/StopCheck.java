@@ -1,6 +1,7 @@
 package io.ngrid.node;
 
 import io.ngrid.node.loop.NodeOperations;
+import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.view.NodeReport;
 import java.time.Duration;
 import java.util.List;
@@ -18,9 +19,6 @@ import java.util.stream.Collectors;
  */
 record StopCheck(NodeOperations operations, Duration heartbeat, Supplier<List<NodeReport>> reports) {
     private static final Duration MAX_STALL = Duration.ofSeconds(2);
-
-    /** A voter with more entries to apply would delay the service if it became the leader. */
-    private static final long MAX_UNAPPLIED_ENTRIES = 10_000;
 
     private static final long LOOP_TIMEOUT_SECONDS = 2;
 
@@ -46,9 +44,10 @@ record StopCheck(NodeOperations operations, Duration heartbeat, Supplier<List<No
         }
     }
 
+    /** A lagging voter would delay the service if it became the leader. */
     private Set<String> notApplied() {
         return reports.get().stream()
-                .filter(report -> report.lagEntries() > MAX_UNAPPLIED_ENTRIES)
+                .filter(report -> report.lagEntries() >= FindingType.LAG_ENTRIES)
                 .map(NodeReport::node)
                 .collect(Collectors.toSet());
     }

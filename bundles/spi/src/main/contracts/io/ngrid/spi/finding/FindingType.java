@@ -388,6 +388,9 @@ public enum FindingType {
         CLIENT_WARNING
     }
 
+    /** The number of unapplied entries from which a node counts as {@linkplain #NODE_LAGGING lagging}. */
+    public static final long LAG_ENTRIES = 10_000;
+
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
     private static final Map<String, FindingType> BY_CODE =
             Stream.of(values()).collect(Collectors.toUnmodifiableMap(FindingType::code, Function.identity()));

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +27,7 @@ record AmqpFile(
     static final String NAME = PID + ".cfg";
     static final String DEFAULT_REALM = "karaf";
 
-    private static final Pattern ROLE_KEY = Pattern.compile("(?i)role\\.(.+)\\.[a-z]+");
+    private static final String ROLE = "role.";
 
     /** It throws, because clients then try again, whereas a wrong password ends their failover. */
     private static final Authenticator NO_USERS = (user, password) -> {
@@ -57,7 +56,7 @@ record AmqpFile(
         for (String spelled : file.otherKeys()) {
             String key = spelled.toLowerCase(Locale.ROOT);
             String value = file.read(spelled, Value.text("text"));
-            if (value != null && !key.matches("role\\..*|strict\\.access|auto\\.create")) {
+            if (value != null && !key.startsWith(ROLE) && !key.matches("strict\\.access|auto\\.create")) {
                 needingRestart.put(key, value);
             }
         }
@@ -79,10 +78,11 @@ record AmqpFile(
 
     /** Returns why no client can log in, if the file gives no role a permission. */
     Optional<String> problem() {
+        // The configuration has accepted the keys, so each of these ends with a permission.
         boolean grants = new ConfigFile(settings)
                 .otherKeys().stream()
-                        .map(ROLE_KEY::matcher)
-                        .anyMatch(key -> key.matches() && hasPermission(config, key.group(1)));
+                        .filter(key -> key.toLowerCase(Locale.ROOT).startsWith(ROLE))
+                        .anyMatch(key -> hasPermission(config, key.substring(ROLE.length(), key.lastIndexOf('.'))));
         return grants
                 ? Optional.empty()
                 : Optional.of("No client can log in, because etc/" + NAME + " grants no permission. Add a line for each"

@@ -22,7 +22,6 @@ import java.util.Map;
  */
 record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, boolean hasShortage, List<Finding> found) {
     private static final double STALLED_FRACTION = 1 / 3.0;
-    private static final long LAG_ENTRIES = 10_000;
     private static final long LOW_DISK_BYTES = 10L << 30;
 
     void check(NodeStatus status, long nowMillis) {
@@ -60,7 +59,7 @@ record NodeFindings(NodeSummary node, List<NodeSummary> all, double stalled, boo
         } else if (node.state().equals(NodeState.STARTING.name())
                 || node.state().equals(NodeState.CLOSED.name())) {
             add(FindingType.NODE_NOT_SERVING, "is " + node.state().toLowerCase(Locale.ROOT) + reason);
-        } else if (node.lagEntries() >= LAG_ENTRIES) {
+        } else if (node.lagEntries() >= FindingType.LAG_ENTRIES) {
             add(FindingType.NODE_LAGGING, "is " + node.lagEntries() + " log entries behind.");
         }
     }

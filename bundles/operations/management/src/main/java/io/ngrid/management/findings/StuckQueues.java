@@ -98,9 +98,13 @@ final class StuckQueues {
                 consumer.longestSequence(),
                 "has a handler that has not finished element " + consumer.longestSequence() + " for "
                         + Units.rounded(consumer.longestMillis()) + ", in "
-                        + (consumer.bundle().isEmpty() ? "plain Java" : consumer.bundle()) + " on " + consumer.node()
+                        + place(consumer)
                         + (affected == 1 ? "." : "; " + affected + " of its consumers are affected."),
                 Map.of("node", consumer.node()));
+    }
+
+    private static String place(ConsumerReport consumer) {
+        return (consumer.bundle().isEmpty() ? "plain Java" : consumer.bundle()) + " on " + consumer.node();
     }
 
     /** The report covers all clients of a gateway, and does not tell which one holds the element, or whether that one is handling it. */
@@ -282,8 +286,7 @@ final class StuckQueues {
     private Finding stalledAtLimit(QueueView queue, long idleMillis) {
         List<String> holders = consumersOf(queue).stream()
                 .filter(consumer -> consumer.held() > 0)
-                .map(consumer -> (consumer.bundle().isEmpty() ? "plain Java" : consumer.bundle()) + " on "
-                        + consumer.node() + " (" + consumer.held() + ")")
+                .map(consumer -> place(consumer) + " (" + consumer.held() + ")")
                 .sorted()
                 .toList();
         String named = holders.isEmpty()

@@ -176,11 +176,10 @@ final class NodeMonitoring implements Monitoring {
     }
 
     /** The conditions of this node and its connected peers, by node ID. */
-    private Map<String, List<NodeCondition>> conditions(NodeStatus status) {
+    private Map<String, List<NodeCondition>> conditions(NodeStatus status, List<NodeReport> reports) {
         Map<String, List<NodeCondition>> byNode =
                 new HashMap<>(view instanceof ConditionHost host ? host.conditions() : Map.of());
-        byNode.keySet()
-                .retainAll(Summaries.currentReports(status, view.reports()).keySet());
+        byNode.keySet().retainAll(Summaries.currentReports(status, reports).keySet());
         byNode.merge(
                 status.node().value(),
                 localConditions(),
@@ -196,9 +195,10 @@ final class NodeMonitoring implements Monitoring {
     @Override
     public List<Finding> allFindings() {
         NodeStatus status = status();
-        Map<String, List<NodeCondition>> conditions = conditions(status);
+        List<NodeReport> reports = view.reports();
+        Map<String, List<NodeCondition>> conditions = conditions(status, reports);
         return Stream.of(
-                        findings.of(status, view.reports(), conditions, clock.millis()),
+                        findings.of(status, reports, conditions, clock.millis()),
                         ScheduleFindings.of(conditions, overdueSchedules(status)),
                         ScheduleFindings.ofDrops(schedules()))
                 .flatMap(List::stream)

@@ -17,10 +17,8 @@ final class AckFollowers {
     private final Supplier<@Nullable GridState> replica;
     private final WaitingCalls waiting;
 
-    /** The latest such acknowledgement that had no waiting receive, and its queue. It matters only for as long as it is unsent. */
+    /** The latest such acknowledgement that had no waiting receive. It matters only for as long as it is unsent. */
     private @Nullable PendingWrite ack;
-
-    private String ackedQueue = "";
 
     /** The latest receive that has returned elements, which the replica may not show yet. */
     private String receivedQueue = "";
@@ -68,7 +66,6 @@ final class AckFollowers {
         }
         if (write.action instanceof DeliveryAction.Ack) { // a step would keep its bodies on the heap
             ack = write;
-            ackedQueue = queue;
         }
         return null;
     }
@@ -84,7 +81,8 @@ final class AckFollowers {
         PendingWrite latest = ack;
         if (latest == null
                 || !(call.action instanceof DeliveryAction.Receive receive)
-                || !receive.queue().equals(ackedQueue)) {
+                || !receive.queue()
+                        .equals(((DeliveryAction.Ack) latest.action).delivery().queue())) {
             return false;
         }
         ack = null;

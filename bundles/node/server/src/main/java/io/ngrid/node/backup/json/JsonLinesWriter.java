@@ -4,7 +4,6 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
@@ -20,7 +19,6 @@ import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.spi.gateway.Provenance;
-import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Value;
@@ -303,10 +301,12 @@ public final class JsonLinesWriter implements ContentSink {
         <S> Line putAll(List<Setting<S, ?>> table, S settings) {
             for (Setting<S, ?> setting : table) {
                 Object value = setting.get(settings);
-                if (value instanceof HeaderFilter || value instanceof DeliveryRate) {
-                    put(setting.member(), value.toString());
-                } else if (!List.of().equals(value)) {
-                    put(setting.member(), value instanceof Enum<?> constant ? Value.word(constant) : value);
+                if (value instanceof Number || value instanceof Boolean || value instanceof Duration) {
+                    put(setting.member(), value);
+                } else if (value instanceof List<?> list) {
+                    put(setting.member(), list.isEmpty() ? null : list);
+                } else if (value != null) { // a text, or a type that JSON lacks
+                    put(setting.member(), setting.text(settings));
                 }
             }
             return this;

@@ -5,7 +5,6 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.node.command.RestoreAction;
-import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.Value;
@@ -109,16 +108,15 @@ final class JsonMembers {
         S settings = defaults;
         for (Setting<S, ?> setting : allowed) {
             if (has(setting.member())) {
-                Object value = setting.type() == DeliveryRate.class
-                        ? setting.parse(text(setting.member()))
-                        : value(setting.member(), setting.type());
-                settings = setting.with(settings, value);
+                settings = setting.with(settings, value(setting));
             }
         }
         return settings;
     }
 
-    private Object value(String name, Class<?> type) {
+    private @Nullable Object value(Setting<?, ?> setting) {
+        String name = setting.member();
+        Class<?> type = setting.type();
         if (type == Duration.class) {
             return Duration.ofNanos(nanos(name, RestoreAction.MAX_NANOS));
         } else if (type == Integer.class) {
@@ -134,7 +132,7 @@ final class JsonMembers {
         } else if (type.isEnum()) {
             return choice(name, (Enum<?>[]) type.getEnumConstants(), Value::word);
         }
-        return text(name);
+        return type == String.class ? text(name) : setting.parse(text(name));
     }
 
     /** An optional duration; 0 if it is absent. */

@@ -27,7 +27,7 @@ public final class DeliveryLimits {
     /** The number of elements that the limits grant to polls. A polled element is never in flight, so only the rate applies. */
     public static long forPolls(QueueState queue, long now) {
         DeliveryRate rate = rate(queue);
-        return rate == null ? UNLIMITED : rate.grantsBy(nextGrant(queue, now), now);
+        return rate == null ? UNLIMITED : rate.grantsBy(nextGrant(queue, rate, now), now);
     }
 
     /** The number of elements that the limits grant to receives. */
@@ -43,7 +43,11 @@ public final class DeliveryLimits {
     /** The time from which the rate allows a request that was made at {@code demand}; that time itself without a rate. */
     public static long nextGrant(QueueState queue, long demand) {
         DeliveryRate rate = rate(queue);
-        return rate == null ? demand : rate.nextGrant(queue.deliveries().lastGrant(), demand);
+        return rate == null ? demand : nextGrant(queue, rate, demand);
+    }
+
+    private static long nextGrant(QueueState queue, DeliveryRate rate, long demand) {
+        return rate.nextGrant(queue.deliveries().lastGrant(), demand);
     }
 
     /** Counts deliveries against the rate. There must be at least one, and no more than the rate grants. */
@@ -51,8 +55,8 @@ public final class DeliveryLimits {
         DeliveryRate rate = rate(queue);
         return rate == null
                 ? queue
-                : queue.with(
-                        queue.deliveries().withLastGrant(nextGrant(queue, now) + (count - 1) * rate.intervalNanos()));
+                : queue.with(queue.deliveries()
+                        .withLastGrant(nextGrant(queue, rate, now) + (count - 1) * rate.intervalNanos()));
     }
 
     /** The key of the setting that holds ready elements back, or an empty string. The rate does so until allowance remains unused. */
@@ -63,6 +67,8 @@ public final class DeliveryLimits {
             return Settings.IN_FLIGHT_MAX.key();
         }
         DeliveryRate rate = rate(queue);
-        return rate != null && nextGrant(queue, now) > now - rate.toleranceNanos() ? Settings.DELIVERY_RATE.key() : "";
+        return rate != null && nextGrant(queue, rate, now) > now - rate.toleranceNanos()
+                ? Settings.DELIVERY_RATE.key()
+                : "";
     }
 }
