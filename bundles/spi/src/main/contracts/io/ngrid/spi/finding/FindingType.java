@@ -295,8 +295,8 @@ public enum FindingType {
     FILE_AMBIGUOUS(
             Section.CONFIGURATION_WARNING,
             "A file has [two values for a key](editing-files.md#one-line-per-key), [several"
-                    + " declarations](editing-files.md#one-declaration-per-file) or an [invisible"
-                    + " character](editing-files.md#invisible-characters).",
+                    + " declarations](editing-files.md#one-declaration-per-file), an [invisible"
+                    + " character](editing-files.md#invisible-characters), or a backslash at its end.",
             "Keep one line for each key."),
     FILE_DIFFERS(
             Section.CONFIGURATION_WARNING,
@@ -387,6 +387,9 @@ public enum FindingType {
         CONFIGURATION_WARNING,
         CLIENT_WARNING
     }
+
+    /** The number of unapplied entries from which a node counts as {@linkplain #NODE_LAGGING lagging}. */
+    public static final long LAG_ENTRIES = 10_000;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
     private static final Map<String, FindingType> BY_CODE =

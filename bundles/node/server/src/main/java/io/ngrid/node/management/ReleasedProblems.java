@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Converts between conditions and the two released records that preceded them. {@link SetupProblem} is what applications and peers up to
- * release 1.10.0 read. It gains no further kinds.
+ * Converts between conditions and the two released records that preceded them. {@link SetupProblem} is what applications
+ * read. It gains no further kinds.
  */
 final class ReleasedProblems {
     private ReleasedProblems() {}
@@ -30,13 +30,6 @@ final class ReleasedProblems {
         return problem.kind() == ContainerProblem.Kind.CODEC_MISSPELT ? condition.ifUnanimous() : condition;
     }
 
-    static NodeCondition toCondition(SetupProblem problem) {
-        boolean isClock =
-                problem.kind() == Kind.SCHEDULE_CLOCK && problem.subject().isEmpty();
-        NodeCondition condition = NodeCondition.of(
-                type(problem.kind()), isClock ? "node" : problem.subject(), problem.name(), problem.detail());
-        return problem.kind() == Kind.CODEC_MISSPELT ? condition.ifUnanimous() : condition;
-    }
 
     /** Returns empty if the condition has no released kind. */
     static Optional<SetupProblem> toProblem(NodeCondition condition) {
