@@ -98,7 +98,7 @@ public interface QueueAdmin<E> {
 
     /**
      * Atomically removes an element in any state and appends it to a queue. There it is a new element: it has
-     * no attempts, and its TTL starts again. From release 1.6, a dead letter or redriven element arrives as if it had
+     * no attempts, and its TTL starts again. A dead letter or redriven element arrives as if it had
      * been redriven, and so never expires. A move never displaces another element, whatever the target's
      * {@link FullPolicy}.
      *

@@ -56,9 +56,7 @@ const STATES = [
   },
 ];
 
-/** Links from before release 1.5 have the state `DELAYED`. */
-const shownState = () =>
-  STATES.find(({ id }) => id === parameter("state")?.replace("DELAYED", "SCHEDULED")) ?? STATES[0];
+const shownState = () => STATES.find(({ id }) => id === parameter("state")) ?? STATES[0];
 const firstSequence = () => numberParameter("from") ?? 0;
 
 /**

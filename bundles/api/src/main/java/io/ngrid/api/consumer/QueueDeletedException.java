@@ -2,7 +2,7 @@ package io.ngrid.api.consumer;
 
 /**
  * The cause of the {@link io.ngrid.api.ConfigurationException} of a call on a deleted queue. The caller's node derives it from the reason code of
- * the rejection, so it does not depend on the leader's release. A node bundle before release 1.9 sets no cause.
+ * the rejection, so it does not depend on the leader's release.
  *
  * @since 1.9
  */

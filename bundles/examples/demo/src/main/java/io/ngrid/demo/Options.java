@@ -45,13 +45,7 @@ record Options(
                 case "--messages" -> messages = number(value(option, rest));
                 case "--plant" -> plants.add(plant(value(option, rest)));
                 case "--directory" -> directory = Path.of(value(option, rest)).toAbsolutePath();
-                case "--keep" -> {
-                    if (rest.isEmpty() || rest.element().startsWith("--")) {
-                        keep = true;
-                    } else { // the name of --directory before release 1.2.0
-                        directory = Path.of(rest.remove()).toAbsolutePath();
-                    }
-                }
+                case "--keep" -> keep = true;
                 default -> throw new IllegalArgumentException("unknown option " + option);
             }
         }

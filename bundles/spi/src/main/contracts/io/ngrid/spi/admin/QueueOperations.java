@@ -61,9 +61,9 @@ public interface QueueOperations {
     String peek(String queue);
     /** Returns ready elements by their position in delivery order, as text or hexadecimal. */
     List<String> browse(String queue, long offset, int max);
-    /** Lists up to 100 leases, those that expire first. Works below feature level 7. */
+    /** Lists up to 100 leases, those that expire first. */
     List<HeldElement> held(String queue);
-    /** Lists dead letters without their content. Works below feature level 7. */
+    /** Lists dead letters without their content. */
     List<DeadLetter> deadLetters(String queue, long fromSequence, int max);
     /** Lists up to 1,000 elements in a state, with a preview of their content. */
     Page elements(String queue, ElementState state, long fromSequence, int max);

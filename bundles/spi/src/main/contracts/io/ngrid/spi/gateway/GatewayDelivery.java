@@ -3,7 +3,7 @@ package io.ngrid.spi.gateway;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Implemented by the deliveries of a {@link GatewayNode}. Below feature level 11, its lookups return 0 and false. */
+/** Implemented by the deliveries of a {@link GatewayNode}. */
 public interface GatewayDelivery {
     /** From this number of lost deliveries, an element is leased alone, and the expiry of its lease can count an attempt [Q45]. */
     int SUSPECT_LOSSES = 3;

@@ -66,7 +66,7 @@ public interface GatewayNode extends NGridNode {
      * Creates a client's subscription, and records it in the audit trail. Blocks.
      *
      * @param settings with a topic, and a name that is not in use
-     * @param provenance only the audit trail records it below feature level 11
+     * @param provenance who creates it
      */
     void subscribe(QueueSettings settings, Provenance provenance);
 

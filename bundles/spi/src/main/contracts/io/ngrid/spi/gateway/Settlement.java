@@ -23,11 +23,11 @@ public record Settlement(Delivery<byte[]> delivery, Kind kind, Duration delay, S
         FAIL,
         /** It returns to its queue, and the attempt does not count. */
         RELEASE,
-        /** Like {@link #RELEASE}, but its next delivery is marked as a repeat [Q45]. Below feature level 11, it is like {@link #FAIL}. */
+        /** Like {@link #RELEASE}, but its next delivery is marked as a repeat [Q45]. */
         INTERRUPT,
         /** Like {@link #INTERRUPT}, and it counts toward {@link GatewayDelivery#SUSPECT_LOSSES}. */
         LOSE,
-        /** It ends as if its time to live had ended in the queue. Below feature level 11, it is like {@link #REJECT}. */
+        /** It ends as if its time to live had ended in the queue. */
         EXPIRE;
 
         /**

@@ -15,7 +15,7 @@ public record Actor(String user, Channel channel) {
         HTTP,
         JAVA,
         CLUSTER,
-        /** A client of the AMQP server. Nodes below feature level 11 cannot read it. */
+        /** A client of the AMQP server. */
         AMQP
     }
 }

@@ -122,7 +122,7 @@ public interface NodeView {
      *
      * @param version the release that this node is going to install
      * @return the token; 0 if the lock is held
-     * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 8
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
      * @since 1.6
      */
     long beginInstallation(String version);
@@ -363,7 +363,7 @@ public interface NodeView {
      *
      * @param floor 0 to 2^62
      * @return the highest token so far, which is at least the floor
-     * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 8
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
      */
     long raiseTokens(long floor);
 
@@ -374,7 +374,7 @@ public interface NodeView {
      * @param name the name of the lock or singleton
      * @param token the holder's token, or 0 for any holder
      * @return empty if the lock is free or is held with another token; nothing was changed then
-     * @throws io.ngrid.api.NGridException if the cluster does not respond, or is below feature level 10
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
      * @since 1.5
      */
     Optional<BrokenLock> breakLock(String name, long token);

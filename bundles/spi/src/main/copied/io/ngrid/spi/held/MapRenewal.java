@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renews the held entries of one map in rounds, whose interval follows from the shortest lease. A round renews the owners, and lists only the
- * entries that no owner has confirmed [Q55]. Below feature level 13, those are all entries.
+ * entries that no owner has confirmed [Q55].
  */
 final class MapRenewal {
     /** Limits the work between two rounds. */

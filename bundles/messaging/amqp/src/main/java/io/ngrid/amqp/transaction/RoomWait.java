@@ -45,7 +45,7 @@ public final class RoomWait {
         // The leader gathers room for a step whose turn has failed. Going first only once lets smaller ones pass if
         // none comes.
         boolean first = mayGoFirst;
-        // A leader of release 1.5.0 wakes a step whenever one element would fit, even if the step needs more.
+        // A turn does not guarantee room for the whole step, so one that has failed again pauses.
         Duration pause =
                 full == null || (failedBefore && !first) ? Duration.ofNanos(backoff.nextNanos()) : Duration.ZERO;
         failedBefore = true;

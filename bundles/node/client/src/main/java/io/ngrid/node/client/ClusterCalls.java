@@ -419,7 +419,7 @@ public final class ClusterCalls {
         return read(Answer.Count.class, sizeQuery).value();
     }
 
-    /** An index that covers every write acknowledged before this call; 0 if the leader does not report it. */
+    /** An index that covers every write acknowledged before this call. */
     public long commitIndex() {
         return read(sizeQuery).index();
     }

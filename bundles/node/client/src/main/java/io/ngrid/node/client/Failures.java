@@ -94,7 +94,6 @@ public final class Failures {
         return type.cast(read.answer());
     }
 
-    /** Rejects a delivery feature that older nodes of the cluster do not support [Q21]. */
     public static StaleDeliveryException staleDelivery(DeliveryRef id) {
         return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
                 + " is no longer valid: its lease has expired, it was already settled, or the queue was cleared or deleted; extend the"

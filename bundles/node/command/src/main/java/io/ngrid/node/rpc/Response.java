@@ -112,8 +112,7 @@ public sealed interface Response {
      *
      * @param read the ID that the proxy has assigned to the read
      * @param bodies the bodies of {@link Answer.WithBodies}, in order; otherwise empty
-     * @param index every write acknowledged before the read arrived is at or below this index [L1]; 0 if not reported,
-     *     as by earlier versions
+     * @param index every write acknowledged before the read arrived is at or below this index [L1]; 0 if not reported
      */
     record Answered(long read, Answer answer, List<byte[]> bodies, long index) implements Response {
         /** An answer without an index. */

@@ -233,16 +233,6 @@ public final class Backups {
 
     /** The index of a linearizable read, which covers every write that any node has acknowledged so far [L1]. */
     private long acknowledgedIndex() {
-        long index = readIndex();
-        if (index == 0) {
-            throw new IllegalStateException(
-                    "the leader runs an older version of NGrid, which does not report its commit index:"
-                            + " upgrade it, or transfer the leadership to an upgraded node, then try again");
-        }
-        return index;
-    }
-
-    private long readIndex() {
         return get(client.readIndex(config.operationTimeout().toNanos())).index();
     }
 
@@ -436,7 +426,7 @@ public final class Backups {
     /** The state of this node once it has applied every acknowledged write. Fails without a quorum. */
     private GridState currentState() {
         long timeout = config.operationTimeout().toNanos();
-        long index = readIndex();
+        long index = acknowledgedIndex();
         for (long deadline = System.nanoTime() + timeout; deadline - System.nanoTime() > 0; ) {
             GridState state = engine.state();
             if (state != null && state.appliedIndex() >= Math.max(1, index)) {

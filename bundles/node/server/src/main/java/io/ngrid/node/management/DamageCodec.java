@@ -8,7 +8,7 @@ import io.ngrid.spi.view.KeptFiles;
 import io.ngrid.spi.view.NodeReport;
 import java.util.List;
 
-/** Binary encoding of the integrity and the kept files at the end of a report. Release 1.9.0 ignores them. */
+/** Binary encoding of the integrity and the kept files at the end of a report. */
 final class DamageCodec {
     private DamageCodec() {}
 

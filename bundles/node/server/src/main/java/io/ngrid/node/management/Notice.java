@@ -12,7 +12,7 @@ sealed interface Notice {
     /**
      * The sender's measurements.
      *
-     * @param conditions all conditions of the sender. A release before 1.11 sends none, and has only the problems in its report
+     * @param conditions all conditions of the sender
      * @param digest that of the sender's events
      */
     record Report(NodeReport report, List<NodeCondition> conditions, long digest) implements Notice {

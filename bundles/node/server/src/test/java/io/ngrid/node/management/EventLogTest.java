@@ -1,5 +1,6 @@
 package io.ngrid.node.management;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
@@ -187,16 +188,13 @@ class EventLogTest {
     }
 
     @Test
-    void everyReleasedProblemIsAConditionAndBack() {
-        for (SetupProblem.Kind kind : SetupProblem.Kind.values()) {
-            for (String subject : List.of("", "queue")) {
-                SetupProblem problem = new SetupProblem(kind, subject, "name", "A.");
-                NodeCondition condition = ReleasedProblems.toCondition(problem);
-
-                assertThat(condition.advice()).doesNotContain("{");
-                assertThat(ReleasedProblems.toProblem(condition)).contains(problem);
-            }
-        }
+    void everyKindOfProblemHasACondition() {
+        assertThat(Stream.of(FindingType.values())
+                        .map(type -> NodeCondition.of(type, "queue", "name", "A."))
+                        .flatMap(condition -> Stream.of(condition, condition.ifUnanimous()))
+                        .flatMap(condition -> ReleasedProblems.toProblem(condition).stream())
+                        .map(SetupProblem::kind))
+                .containsExactlyInAnyOrder(SetupProblem.Kind.values());
         assertThat(ReleasedProblems.toProblem(NodeCondition.of(FindingType.FILE_REFUSED, "A.")))
                 .isEmpty();
     }

@@ -27,7 +27,7 @@ final class ClusterRoutes {
 
     private ClusterRoutes() {}
 
-    /** Declares a change whose failure has an unknown outcome unless it is marked as a refusal. A leader of release 1.4 marks none. */
+    /** Declares a change whose failure has an unknown outcome unless it is marked as a refusal. */
     static Route change(String path, List<String> parameters, Function<Call, Object> handler) {
         return Route.change(path, parameters, call -> {
             try {

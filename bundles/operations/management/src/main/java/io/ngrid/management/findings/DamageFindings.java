@@ -138,7 +138,7 @@ public final class DamageFindings {
             case VERIFICATION ->
                 "They are then deleted automatically. If an element is damaged on all nodes, export it from these files before you delete it.";
             case OTHER_VOTERS ->
-                "Free disk space, move that subdirectory to another disk, or start the other voters, which need release 1.10.0 or later."
+                "Free disk space, move that subdirectory to another disk, or start the other voters."
                         + " To delete what may be the last copy of some data, run this on " + node
                         + ": ngrid:kept-files-delete " + files.directory();
             case OPERATOR ->

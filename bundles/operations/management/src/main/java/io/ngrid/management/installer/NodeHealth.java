@@ -264,7 +264,7 @@ final class NodeHealth {
         return problems;
     }
 
-    /** The reasons by PID, as RefusedFiles publishes them. A listener's key is not stable, so only files count. Releases before 1.11 name no cause. */
+    /** The reasons by PID, as RefusedFiles publishes them. A listener's key is not stable, so only files count. */
     private Map<String, String> refused() throws InvalidSyntaxException {
         Map<String, String> reasons = new TreeMap<>();
         for (ServiceReference<String> file : context.getServiceReferences(

@@ -5,8 +5,7 @@ import io.ngrid.node.command.Query;
 import java.util.List;
 
 /**
- * Finds the sequences at which the ready elements of a queue begin and end, so that a bulk operation can omit later offers. It uses only
- * reads that every feature level has.
+ * Finds the sequences at which the ready elements of a queue begin and end, so that a bulk operation can omit later offers.
  */
 final class QueueBounds {
     private static final long NONE = Long.MAX_VALUE;
