@@ -80,8 +80,6 @@ public interface EntryLeases {
      */
     String awaitClusterId();
 
-
-
     /**
      * Removes an entry if it has the expected version.
      *
@@ -107,7 +105,6 @@ public interface EntryLeases {
      * @since 1.10
      */
     boolean canServe();
-
 
     /**
      * Writes a value, and waits for the result.

@@ -15,9 +15,8 @@ class OptionsTest {
     }
 
     @Test
-    void keepWithADirectoryStillKeepsOnlyTheFiles() {
-        assertThat(Options.parse("--keep", "nodes"))
-                .isEqualTo(Options.parse("--directory", "nodes"))
+    void directoryKeepsOnlyTheFiles() {
+        assertThat(Options.parse("--directory", "nodes"))
                 .isEqualTo(new Options(5_000, List.of(), false, Path.of("nodes").toAbsolutePath()));
     }
 

@@ -390,7 +390,6 @@ class HeldEntriesTest {
         assertThat(listed.take()).isEqualTo(1);
     }
 
-
     private void loseAnswersToPuts() {
         intercept("put", (arguments, call) -> {
             var unused = call.get();

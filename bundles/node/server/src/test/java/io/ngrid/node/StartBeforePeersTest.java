@@ -1,6 +1,5 @@
 package io.ngrid.node;
 
-import io.ngrid.api.NotExecutedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +15,7 @@ import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Durability;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Schedule;

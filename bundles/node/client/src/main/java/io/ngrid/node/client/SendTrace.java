@@ -1,6 +1,5 @@
 package io.ngrid.node.client;
 
-import java.util.Objects;
 import io.ngrid.api.consumer.TraceHook;
 import io.ngrid.api.consumer.Tracing;
 import io.ngrid.node.client.GridClient.WriteResult;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;

@@ -81,12 +81,10 @@ public record SavedElement(
         this(body, attempts, delayNanos, retry, ttlNanos, node, deadLetter, "");
     }
 
-
     /** Empty unless it is a dead letter that has one. */
     public String stackTrace() {
         return deadLetter == null ? "" : deadLetter.stackTrace;
     }
-
 
     /** The feature level that restoring it requires, apart from that of the action. */
     int level() {

@@ -236,7 +236,6 @@ public final class ManagementAgent implements AutoCloseable {
         }
     }
 
-
     private void accessDisk() {
         ownReport.measureDisk();
         auditTrail.save();

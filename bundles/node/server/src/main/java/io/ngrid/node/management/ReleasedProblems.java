@@ -30,7 +30,6 @@ final class ReleasedProblems {
         return problem.kind() == ContainerProblem.Kind.CODEC_MISSPELT ? condition.ifUnanimous() : condition;
     }
 
-
     /** Returns empty if the condition has no released kind. */
     static Optional<SetupProblem> toProblem(NodeCondition condition) {
         String subject = condition.subject().equals("node") ? "" : condition.subject();

@@ -4,7 +4,6 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Schedule.Dialect;
 import java.time.LocalDate;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;

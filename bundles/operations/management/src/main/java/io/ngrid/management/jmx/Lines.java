@@ -4,7 +4,6 @@ import static io.ngrid.spi.Units.bytes;
 import static io.ngrid.spi.Units.count;
 import static io.ngrid.spi.Units.duration;
 
-import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ConnectionDetail;
@@ -171,7 +170,6 @@ final class Lines {
                 + " on " + event.node() + (event.succeeded() ? "" : " FAILED")
                 + (event.result().isEmpty() ? "" : ": " + event.result()));
     }
-
 
     static String of(ElementView element) {
         Content content = element.content();

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the operations on held entries to actions [Q52] [Q55]. Thread-safe. */
@@ -58,8 +57,6 @@ public final class ClusterLeases implements EntryLeases {
         return clusterId();
     }
 
-
-
     @Override
     public long put(String map, Lease lease, byte[] value, Owner owner) {
         return version(lease, ClusterCalls.write(client, hold(map, lease, value, owner), timeoutNanos));
@@ -84,7 +81,6 @@ public final class ClusterLeases implements EntryLeases {
                 ? 0
                 : Failures.expect(Result.Count.class, response).value();
     }
-
 
     @Override
     public CompletableFuture<List<Integer>> renewOwners(String map, List<Renewal> renewals) {

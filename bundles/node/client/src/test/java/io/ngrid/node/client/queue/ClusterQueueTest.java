@@ -1,6 +1,5 @@
 package io.ngrid.node.client.queue;
 
-import io.ngrid.spi.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +24,7 @@ import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
