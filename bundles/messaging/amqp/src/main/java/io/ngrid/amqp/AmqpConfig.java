@@ -205,16 +205,6 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the same as {@link #patterns}.
-     *
-     * @return patterns in which {@code *} stands for any text
-     * @since 1.6
-     */
-    public List<String> strictPatterns(String role, Permission permission) {
-        return patterns(role, permission);
-    }
-
-    /**
      * Returns the value of {@code strict.access}, which is true by default. Access is strict with either value, and the server reports
      * {@code false} as a finding.
      *
