@@ -1,5 +1,6 @@
 package io.ngrid.simulation;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Handback;
@@ -114,10 +115,26 @@ class MigrationTest {
         assertThat(status(upgraded).state()).isEqualTo(NodeState.REFUSED);
         assertThat(status(upgraded).role()).isEqualTo(MemberRole.VOTER);
         assertThat(cluster.monitor().levels.committed()).isEqualTo(PREVIOUS);
+        assertThatThrownBy(() -> cluster.await(upgraded.change(operations -> operations.forceRecover(null))))
+                .hasMessageContaining("a recovery could split the cluster");
 
         cluster.node(2).start();
         checkElements(cluster);
         assertThat(cluster.monitor().levels.committed()).isEqualTo(FeatureLevel.OLDEST_SERVED);
+    }
+
+    @Test
+    void refusalEndsWhenTheEarlierReleaseHasStopped() throws IOException {
+        SimulatedCluster cluster = cluster(RecordedCluster.read(PREVIOUS), 1, Duration.ofSeconds(1));
+        cluster.node(1).version(FeatureLevel.OLDEST_SERVED);
+        cluster.node(1).start();
+        cluster.node(3).start();
+        cluster.time().runUntil(() -> cluster.node(3).is(NodeState.REFUSED), 20 * SECOND);
+
+        cluster.node(1).crash(Loss.NONE);
+        cluster.time().runFor(180 * SECOND);
+
+        assertThat(status(cluster.node(3)).state()).isEqualTo(NodeState.ELECTING);
     }
 
     private static void migrateWithFaults(RecordedCluster recorded, long firstSeed) {

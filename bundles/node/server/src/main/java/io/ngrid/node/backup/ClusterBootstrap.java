@@ -46,15 +46,13 @@ public final class ClusterBootstrap {
                 + old.hash() + " "
                 + old.locks().lastToken() + " "
                 + old.queues().values().map(QueueState::totalSize).mkString(" ");
-        int level = Math.max(old.level(), FeatureLevel.OLDEST_SERVED); // [U2]
-        create(storage, data, node, directory, random, 0, level, new Restore(ClusterId.ofRestore(content), false));
+        create(storage, data, node, directory, random, 0, new Restore(ClusterId.ofRestore(content), false));
     }
 
     /**
      * Creates the directory, and returns the new cluster's ID.
      *
      * @param epoch an epoch that the old cluster may have reached
-     * @param level at least the feature level of the old cluster
      */
     static ClusterId create(
             StorageFactory storage,
@@ -63,12 +61,12 @@ public final class ClusterBootstrap {
             Path directory,
             RandomGenerator random,
             long epoch,
-            int level,
             @Nullable Restore restore) {
         SavedQueues saved = data.queues();
         GridState old = saved.state();
         ClusterId cluster = new ClusterId(new UUID(random.nextLong(), random.nextLong()));
         StorageId storageId = new StorageId(new UUID(random.nextLong(), random.nextLong()));
+        int level = Math.max(old.level(), FeatureLevel.OLDEST_SERVED); // [U2]
         Configuration configuration = new Configuration(cluster, List.of(new Member(node, storageId)), 0, level);
         // Use a new epoch, because the old cluster never had this state.
         LogPosition position =

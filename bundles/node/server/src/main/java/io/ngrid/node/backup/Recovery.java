@@ -141,7 +141,6 @@ public final class Recovery {
                     directory.resolve(STAGING_DIRECTORY),
                     random,
                     Long.parseLong(request.getProperty("epoch")),
-                    FeatureLevel.LATEST,
                     null);
             String record = Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + old.node()
                     + " was made the new cluster " + cluster

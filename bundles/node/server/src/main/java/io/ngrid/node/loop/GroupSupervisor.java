@@ -79,13 +79,13 @@ final class GroupSupervisor implements GroupHost {
     final NodeLifecycle lifecycle = new NodeLifecycle();
     final FormationDriver formation;
     final RestoreGate restore;
-    final MigrationGate migration;
     final Suspension suspension;
     final RefillPolicy refillPolicy;
 
     private final NGridConfig config;
     private final NodeContext node;
     private final MemoryRecovery memory;
+    private final MigrationGate migration;
     private final LongSupplier clock;
 
     /** Repeats {@link #leaveNow} if that was interrupted; otherwise null. */
@@ -314,7 +314,6 @@ final class GroupSupervisor implements GroupHost {
     private void advance(GridState state, int level) {
         if (node.published.advance(state, level)) {
             attempts = 0;
-            migration.applied();
             node.identity.applied(state);
             // A reopened group knows nothing of its predecessor's division, which ends when that state is replaced.
             ReplicatedGroup group = node.group();

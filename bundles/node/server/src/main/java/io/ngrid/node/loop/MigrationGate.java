@@ -13,8 +13,6 @@ import java.util.Optional;
  */
 final class MigrationGate {
     private final NodeContext node;
-    /** Outlasts new connections, because the transport reports a repeated refusal only once a minute. */
-    private String refusal = "";
 
     MigrationGate(NodeContext node) {
         this.node = node;
@@ -24,17 +22,7 @@ final class MigrationGate {
         return node.published.level() < FeatureLevel.OLDEST_SERVED;
     }
 
-    void refused(Refusal reported) {
-        if (reported.kind() == Refusal.Kind.VERSION && isClosed()) {
-            refusal = reported.message();
-        }
-    }
 
-    void applied() {
-        if (!isClosed()) {
-            refusal = "";
-        }
-    }
 
     /** The state to report in place of the one that the election gives. */
     NodeState state(NodeState elected) {
@@ -42,7 +30,7 @@ final class MigrationGate {
             return elected;
         }
         return switch (elected) {
-            case FORMING, ELECTING -> refusal.isEmpty() ? elected : NodeState.REFUSED;
+            case FORMING, ELECTING -> refusal().isEmpty() ? elected : NodeState.REFUSED;
             case LEADER, FOLLOWER -> installer().isPresent() ? NodeState.REFUSED : NodeState.STARTING;
             case STARTING, REFUSED, DEGRADED, CLOSED -> elected;
         };
@@ -52,7 +40,7 @@ final class MigrationGate {
     String reason() {
         ReplicatedGroup group = node.group();
         if (group == null || group.leader() == null) {
-            return refusal;
+            return refusal().orElse("");
         }
         String levels = "this node's data is at feature level " + node.published.level()
                 + ", and this release serves only from level " + FeatureLevel.OLDEST_SERVED;
@@ -63,6 +51,11 @@ final class MigrationGate {
                         + " and run ngrid:level-raise first. If that installation has"
                         + " ended and you have a backup, run ngrid:level-raise on this node instead")
                 .orElse(levels + ", so it is waiting for that level from the leader " + group.leader());
+    }
+
+    private Optional<String> refusal() {
+        ReplicatedGroup group = node.group();
+        return node.versionRefusals.ofVoter(group == null ? null : group.configuration(), node.now());
     }
 
     /** Only a leader that could raise the level knows whether the lock is still held. */

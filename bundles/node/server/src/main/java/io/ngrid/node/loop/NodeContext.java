@@ -1,5 +1,6 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.loop.peer.VersionRefusals;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -55,6 +56,7 @@ final class NodeContext implements ProxyLink.Host {
     final NodeMeters meters = new NodeMeters();
     final IntegrityState integrity = new IntegrityState();
     final ConfiguredPeers configuredPeers;
+    final VersionRefusals versionRefusals = new VersionRefusals();
     final HandshakeIdentity identity;
     final PublishedState published;
     final StatusBuilder status;

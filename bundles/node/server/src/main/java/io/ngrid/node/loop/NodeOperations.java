@@ -316,6 +316,10 @@ public final class NodeOperations {
                 throw new IllegalStateException(
                         "node " + self + " has not copied any data yet: recover on another node, or restore a backup");
             }
+            node.versionRefusals.ofVoter(group.configuration(), node.now()).ifPresent(refusal -> {
+                throw new IllegalStateException("a voter is running, so a recovery could split the cluster: " + refusal
+                        + ". If that voter has stopped since, wait three minutes, or restart this node");
+            });
             boolean healthy = !supervisor.lifecycle.isDegraded();
             QuorumLossAnalyzer.Analysis analysis = quorumLoss.analyze(
                     new QuorumLossAnalyzer.LocalNode(

@@ -115,6 +115,7 @@ final class PeerDispatcher implements TransportListener {
         }
         node.connections.connected(peer.member());
         node.peers.connected(peer.member());
+        node.versionRefusals.connected(peer.info().id());
         node.upgrades.connected(peer, node.now());
         supervisor.disconnectOlderPeers(node.identity.get().level()); // the level may have risen during the handshake
         node.membership.onConnectionChange(peer.member(), node.now());
@@ -204,7 +205,7 @@ final class PeerDispatcher implements TransportListener {
         }
         LocalIdentity identity = node.identity.get();
         node.configuredPeers.refused(refusal, node.now());
-        supervisor.migration.refused(refusal);
+        node.versionRefusals.refused(refusal, node.now());
         boolean byCluster = refusal.kind() == Refusal.Kind.UNKNOWN_STORAGE && identity.cluster() == null; // [M4]
         supervisor.lifecycle.refused(refusal.message(), byCluster); // already logged by the transport
         boolean listed = refusal.voters().contains(node.self().node());

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Which node answers at each address in this node's {@code peers}, other than its own address. Event loop only. */
 public final class ConfiguredPeers {
     /** The transport repeats a refusal every minute while its cause lasts. */
-    private static final long REFUSAL_EXPIRY_NANOS = 150_000_000_000L;
+    static final long REFUSAL_EXPIRY_NANOS = 150_000_000_000L;
 
     private final List<PeerAddress> addresses;
     private final Map<PeerAddress, Member> members = new ConcurrentHashMap<>();
