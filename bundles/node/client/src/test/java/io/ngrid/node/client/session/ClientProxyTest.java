@@ -180,15 +180,39 @@ class ClientProxyTest {
 
     @Test
     void H34_retryKeepsItsSequenceUntilTheDeadline() {
-        script.connected();
-        CompletableFuture<?> offer = script.offer("a");
-        for (int i = 0; i < 5; i++) {
-            script.leader("n" + i);
-        }
-        assertThat(script.sent()).filteredOn(s -> s.contains("offer")).allMatch(s -> s.startsWith("write 1 "));
+        CompletableFuture<?> offer = offerToSixLeaders();
+
+        script.advanceMillis(ProxyScript.TIMEOUT / 2 - 1);
+        assertThat(offer).isNotDone();
+        script.advanceMillis(1);
+        assertThat(errorOf(offer)).isInstanceOf(OutcomeUnknownException.class);
+        script.sent();
+        script.leader("n5");
+        assertThat(script.sent()).noneMatch(request -> request.contains("offer"));
+    }
+
+    @Test
+    void H34_retriedWriteCompletesAlthoughItIsAnsweredTwice() {
+        CompletableFuture<?> offer = offerToSixLeaders();
+
         script.executed(1);
         script.executed(1);
         assertThat(offer).isCompleted();
+    }
+
+    /** Takes half of the call's timeout. */
+    private CompletableFuture<?> offerToSixLeaders() {
+        script.connected();
+        CompletableFuture<?> offer = script.offer("a");
+        assertThat(script.sent()).containsExactly("write 1 floor 1 offer a");
+        for (int i = 0; i < 5; i++) {
+            script.advanceMillis(ProxyScript.TIMEOUT / 10);
+            script.leader("n" + i);
+            assertThat(script.sent())
+                    .filteredOn(request -> request.contains("offer"))
+                    .containsExactly("write 1 floor 1 resent offer a");
+        }
+        return offer;
     }
 
     static List<DeliveryAction.Leasing> receives() {
