@@ -28,6 +28,9 @@ record LoadPlan(
     private static final long MILLI = 1_000_000;
     private static final long LAST_SEED_WITHOUT_LAGGING_NODES = 7_000_000;
 
+    /** The fsyncs that a new log segment adds: for its header, its name, the end of its predecessor, and the removal of an old one. */
+    private static final int FSYNCS_PER_SEGMENT = 4;
+
     enum Calls {
         OFFERS,
         GETS,
@@ -72,10 +75,6 @@ record LoadPlan(
         double factor = Plan.pick(random, 6, 15, 30, 100, 100) / 10.0;
         boolean blocks = random.nextBoolean();
         Disturbance disturbance = calls == Calls.POLLS ? Disturbance.NONE : disturbance(mayLag, slowDisks, random);
-        if (disturbance == Disturbance.SLOW_LEARNER_JOINS) {
-            fsyncMillis = Math.min(
-                    fsyncMillis, 10); // each element can begin one of its small segments, which takes further fsyncs
-        }
         return new LoadPlan(
                 seed,
                 nodes,
@@ -133,7 +132,14 @@ record LoadPlan(
 
     /** The calls whose elements the leader's port or log can carry during a measurement. */
     long capacity() {
-        return periodNanos() / Math.max(portNanos(elementBytes), diskNanos(elementBytes));
+        return periodNanos() / (Math.max(portNanos(elementBytes), diskNanos(elementBytes)) + segmentNanos());
+    }
+
+    /** An element's part of the time for starting segments. It matters only with the small segments of a run with a learner. */
+    private long segmentNanos() {
+        return disturbance == Disturbance.SLOW_LEARNER_JOINS
+                ? FSYNCS_PER_SEGMENT * fsyncNanos * elementBytes / segmentBytes()
+                : 0;
     }
 
     /**

@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The epoch does not change, except for a handback after the fault, and every node keeps its locks. If a disk needs
  * an election timeout for two elements, the leader may also transfer leadership once and get it back.
  *
- * <p>The callers that limit themselves use at least half of the leader's port or disk. Before the fault, a load above
- * that capacity uses at least 70 %. That excludes the time in which the port waits for a single follower's next
- * element, if each outlasts the election timeout. For a disk, it excludes one fsync for each 100 ms of writing.
+ * <p>The callers that limit themselves use at least half of the leader's port or disk, and a load above that capacity
+ * uses at least 70 %. That excludes the time in which the port waits for a single follower's next element, if each
+ * outlasts the election timeout. For a disk, it excludes one fsync for each 100 ms of writing.
  *
  * <p>At least 80 % of the measured rate, or of a lower offered one, completes. After a broken link, the stranded voter
- * must catch up while the load continues, and the rate is measured after that. The entries by which a voter catches up
- * during a measurement count too. If they exceed an eighth of the new entries, two thirds of that rate suffice. A
- * caller whose node has lost leadership, and which sends one element at a time, is allowed the time of the
- * additional copy.
+ * must catch up while the load continues, and the rate is measured after that. The entries by which a voter
+ * catches up during a measurement count too, up to a third of the total. A caller whose node has lost leadership, and
+ * which sends one element at a time, is allowed the time of the additional copy. After the fault, the larger of these
+ * two allowances also applies to the 70 %.
  *
  * <p>No call has an unknown outcome. Before the fault, a caller that can be blocked sees no error at all, unless other
  * nodes compete with it. Each of those may cost one rejected call, or 32 KiB of small calls.
@@ -111,10 +111,8 @@ final class LoadSimulation {
         callers.forEach(caller -> caller.offer(plan.factor() * control * SECOND / plan.periodNanos() / callers.size()));
         cluster.time().runFor(2 * plan.operationTimeoutNanos());
         long refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0);
-        long completed = checkSteadyLoad("before the fault", control, epoch, shortLeases);
-        if (plan.factor() * control >= plan.capacity()) {
-            requireUtilization("before the fault", completed, MIN_UTILIZATION * plan.usableShare());
-        }
+        Rate before = checkSteadyLoad("before the fault", control, epoch, shortLeases);
+        requireUtilizationByOverload("before the fault", before.completed(), control, 1);
         refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0) - refused;
         // Another node's growing share can shrink a window below the calls that it has already admitted. Small calls
         // then fail as a batch.
@@ -133,7 +131,10 @@ final class LoadSimulation {
                     epoch() <= epoch + (harmless ? 0 : 3),
                     "[E8]",
                     "one fault has caused " + (epoch() - epoch) + " epochs");
-            checkSteadyLoad("after the fault", controlAfterFault(control), epoch(), longLeases);
+            double forwarded = shareAfterForwarding();
+            Rate after = checkSteadyLoad("after the fault", (long) (control * forwarded), epoch(), longLeases);
+            requireUtilizationByOverload(
+                    "after the fault", after.completed(), control, Math.min(forwarded, after.shareOfWrites()));
         }
     }
 
@@ -141,11 +142,9 @@ final class LoadSimulation {
      * A fault can turn the leader's caller into a follower's, and a saturated port delays the handback. With one element at a time, it then also waits for the copy to the
      * leader, even if it limits itself.
      */
-    private long controlAfterFault(long control) {
+    private double shareAfterForwarding() {
         boolean forwards = plan.callingNodes() == 0 && callers.get(0).node == leader && !leader.isLeader();
-        return forwards && CONTROL_BYTES / plan.elementBytes() < 2
-                ? control * (plan.nodes() - 1) / plan.nodes()
-                : control;
+        return forwards && CONTROL_BYTES / plan.elementBytes() < 2 ? (plan.nodes() - 1.0) / plan.nodes() : 1;
     }
 
     /** After an election, the resent calls take up to one timeout, and those that wait for them can still time out. */
@@ -216,6 +215,12 @@ final class LoadSimulation {
         }
     }
 
+    private void requireUtilizationByOverload(String phase, long completed, long control, double share) {
+        if (plan.factor() * control >= plan.capacity()) {
+            requireUtilization(phase, completed, MIN_UTILIZATION * plan.usableShare() * share);
+        }
+    }
+
     private void requireUtilization(String phase, long completed, double share) {
         require(
                 completed >= share * plan.capacity(),
@@ -223,8 +228,10 @@ final class LoadSimulation {
                 completed + " calls complete " + phase + ", and the port or disk allows " + plan.capacity());
     }
 
-    /** Returns the number of completed calls. */
-    private long checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
+    /** The calls that a measurement has completed, and the share of the capacity that a catch-up has left to them. */
+    private record Rate(long completed, double shareOfWrites) {}
+
+    private Rate checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
         long unknown = sum(caller -> caller.unknown);
         SimulatedNode highest = healthy.get(healthy.size() - 1);
         boolean led = highest.isLeader();
@@ -252,15 +259,12 @@ final class LoadSimulation {
         for (LoadLock lock : locks) {
             require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
         }
-        return completed;
+        return new Rate(completed, share);
     }
 
     /** The saturation itself can leave a voter behind. Its catch-up then takes a part of the capacity, and a full one takes a third [R7]. */
     private static double shareOfWrites(long committed, long caughtUp) {
-        if (caughtUp <= 0) {
-            return 1;
-        }
-        return caughtUp > committed / 8 ? 2.0 / 3 : (double) committed / (committed + caughtUp);
+        return caughtUp <= 0 ? 1 : Math.max(2.0 / 3, (double) committed / (committed + caughtUp));
     }
 
     private long commitIndex() {

@@ -166,8 +166,7 @@ class LoadTest {
                         .map(plan -> LoadSimulation.run(plan, Components.real(), null)
                                 .message())
                         .filter(Objects::nonNull))
-                .allMatch(message -> message.contains("calls fail although their callers can be blocked"))
-                .hasSizeLessThanOrEqualTo(2);
+                .isEmpty();
     }
 
     /** Slow links with a long delay, windows of one element, and saturated disks that overtake each other. */
