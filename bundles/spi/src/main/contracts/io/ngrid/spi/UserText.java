@@ -51,7 +51,7 @@ public final class UserText {
     public static String checked(String text) {
         if (text.contains(UNREADABLE)) {
             throw new IllegalArgumentException(
-                    "it is not encoded in UTF-8 (Windows tools often write UTF-16 or Latin-1); save it in UTF-8");
+                    "it is not encoded in UTF-8 (Windows tools often write UTF-16 or Latin-1); save it in UTF-8, without compression");
         }
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }

@@ -46,10 +46,9 @@ final class MigrationGate {
                 + ", and this release serves only from level " + FeatureLevel.OLDEST_SERVED;
         return installer()
                 .map(installer -> levels + ". The level does not rise while " + installer
-                        + " is installing a release, so that the installer can return. Install "
-                        + FeatureLevel.OLDEST_SERVED_RELEASE
-                        + " and run ngrid:level-raise first. If that installation has"
-                        + " ended and you have a backup, run ngrid:level-raise on this node instead")
+                        + " is installing a release, so that the installer can return. Run ngrid:level-raise on "
+                        + FeatureLevel.OLDEST_SERVED_RELEASE + ", and then install this release again. If the installer was"
+                        + " interrupted and this node stays REFUSED, that command also works here, with no way back")
                 .orElse(levels + ", so it is waiting for that level from the leader " + group.leader());
     }
 
