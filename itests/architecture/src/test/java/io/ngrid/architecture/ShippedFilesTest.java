@@ -71,7 +71,7 @@ class ShippedFilesTest {
         parse.setAccessible(true);
         config.setAccessible(true);
         AmqpConfig defaults = AmqpConfig.builder().port(AmqpConfig.OFF).build();
-        List<Path> files = Manual.files(".*/kar/.*-amqp\\.cfg|features/src/main/etc/io\\.ngrid\\.amqp\\.cfg");
+        List<Path> files = Manual.files(".*/(kar|etc)/.*-amqp\\.cfg|features/src/main/etc/io\\.ngrid\\.amqp\\.cfg");
         assertThat(files).hasSizeGreaterThan(5);
 
         for (Path file : files) {

@@ -63,8 +63,12 @@ class TranscriptsTest {
     void everyNamedCommandScriptFeatureAndRouteExistsWithItsOptions() {
         assertThat(PAGES.stream()
                         .flatMap(
-                                page -> unknownNames(read(page)).stream().map(name -> Manual.name(page) + ": " + name)))
+                                page -> unknownNames(withoutRemovedMembers(read(page))).stream().map(name -> Manual.name(page) + ": " + name)))
                 .isEmpty();
+    }
+
+    private static String withoutRemovedMembers(String page) {
+        return page.replaceFirst("(?s)\n## Removed members\n.*?(?=\n## )", "");
     }
 
     @Test
