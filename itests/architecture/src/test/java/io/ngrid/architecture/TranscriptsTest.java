@@ -62,8 +62,8 @@ class TranscriptsTest {
     @Test
     void everyNamedCommandScriptFeatureAndRouteExistsWithItsOptions() {
         assertThat(PAGES.stream()
-                        .flatMap(
-                                page -> unknownNames(withoutRemovedMembers(read(page))).stream().map(name -> Manual.name(page) + ": " + name)))
+                        .flatMap(page -> unknownNames(withoutRemovedMembers(read(page))).stream()
+                                .map(name -> Manual.name(page) + ": " + name)))
                 .isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.ngrid.simulation;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Handback;
 import io.ngrid.api.NodeState;

@@ -2,7 +2,6 @@ package io.ngrid.node.backup;
 
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.ClusterId;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;

@@ -4,7 +4,6 @@ import io.ngrid.api.NodeState;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.membership.UpgradeCoordinator;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.transport.Refusal;
 import java.util.Optional;
 
 /**
@@ -21,8 +20,6 @@ final class MigrationGate {
     boolean isClosed() {
         return node.published.level() < FeatureLevel.OLDEST_SERVED;
     }
-
-
 
     /** The state to report in place of the one that the election gives. */
     NodeState state(NodeState elected) {
@@ -47,7 +44,8 @@ final class MigrationGate {
         return installer()
                 .map(installer -> levels + ". The level does not rise while " + installer
                         + " is installing a release, so that the installer can return. Run ngrid:level-raise on "
-                        + FeatureLevel.OLDEST_SERVED_RELEASE + ", and then install this release again. If the installer was"
+                        + FeatureLevel.OLDEST_SERVED_RELEASE
+                        + ", and then install this release again. If the installer was"
                         + " interrupted and this node stays REFUSED, that command also works here, with no way back")
                 .orElse(levels + ", so it is waiting for that level from the leader " + group.leader());
     }

@@ -1,6 +1,5 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.node.loop.peer.VersionRefusals;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -16,6 +15,7 @@ import io.ngrid.node.loop.membership.UpgradeCoordinator;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.node.loop.peer.VersionRefusals;
 import io.ngrid.node.loop.repair.IntegrityState;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
