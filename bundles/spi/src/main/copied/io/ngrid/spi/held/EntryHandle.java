@@ -207,12 +207,12 @@ final class EntryHandle<V> implements HeldEntry<V> {
         SharedLease by;
         synchronized (this) {
             check(node);
+            by = state.isRenewed() ? nextOwner() : null; // first, because it can run out of memory [D5]
             put = state.startUpdate(value);
-            if (put == null) {
+            if (put == null || by == null) {
                 publish();
                 return false;
             }
-            by = nextOwner();
         }
         try {
             long version;
