@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a step or schedule that were created without a cluster. Before such a part is used, its queue or map must be created, which checks
@@ -22,7 +23,8 @@ public final class ProvisionalParts {
     /** The creation and the codecs of a handle. */
     record Target(Action create, List<Codec<?>> codecs) {}
 
-    private record Origin(Target target, boolean isKey, ByKeyLevel<byte[]> forms) {}
+    /** @param keyForms null for a value or an element, whose bytes are final */
+    private record Origin(Target target, @Nullable ByKeyLevel<byte[]> keyForms) {}
 
     private static final Map<byte[], Origin> ORIGINS = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -62,7 +64,7 @@ public final class ProvisionalParts {
         ByKeyLevel<byte[]> forms = ByKeyLevel.of(level, each -> shared(distinct, encoder.apply(each)));
         byte[] bytes = forms.any().clone(); // the origin must not refer to its own weak key
         used = true;
-        ORIGINS.put(bytes, new Origin(target, isKey, forms));
+        ORIGINS.put(bytes, new Origin(target, isKey ? forms : null));
         return bytes;
     }
 
@@ -103,10 +105,9 @@ public final class ProvisionalParts {
 
     private byte[] resolved(byte[] bytes) {
         Origin origin = ORIGINS.get(bytes);
+        ByKeyLevel<byte[]> keyForms = origin == null ? null : origin.keyForms();
         ClusterCalls handle = origin == null ? null : handles.get(origin.target());
-        return origin == null || handle == null || !origin.isKey()
-                ? bytes
-                : origin.forms().at(handle.createdKeyLevel());
+        return keyForms == null || handle == null ? bytes : keyForms.at(handle.createdKeyLevel());
     }
 
     private static AtomicPart mapBytes(AtomicPart part, UnaryOperator<byte[]> map) {

@@ -161,9 +161,7 @@ public final class MembershipController {
     }
 
     private static boolean canPropose(ReplicatedGroup group) {
-        return group.canReconfigure()
-                && !group.configuration().isJoint()
-                && group.configuration().level() >= FeatureLevel.OLDEST_SERVED;
+        return UpgradeCoordinator.mayPropose(group) && group.configuration().level() >= FeatureLevel.OLDEST_SERVED;
     }
 
     /** The current voters plus the given member, which replaces any voter with the same node ID. */

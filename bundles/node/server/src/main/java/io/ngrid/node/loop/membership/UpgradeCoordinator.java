@@ -98,7 +98,8 @@ public final class UpgradeCoordinator {
         }
     }
 
-    private static boolean mayPropose(ReplicatedGroup group) {
+    /** Whether this node leads, and no change of the configuration is in progress. */
+    static boolean mayPropose(ReplicatedGroup group) {
         return group.canReconfigure() && !group.configuration().isJoint();
     }
 
