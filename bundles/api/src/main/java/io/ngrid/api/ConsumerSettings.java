@@ -1,12 +1,13 @@
 package io.ngrid.api;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 
 /**
  * Controls how a {@link QueueConsumer} delivers elements to its listener. On a queue with {@code order = strict}, the
  * listener receives one element at a time regardless of {@code concurrency} and {@code prefetch}.
  *
- * @param concurrency the number of elements processed concurrently, each on a separate thread; 1 to
+ * @param concurrency the number of elements or batches processed concurrently, each on a separate thread; 1 to
  *     {@value #MAX_CONCURRENCY}
  * @param prefetch the number of additional elements buffered locally; 0 to {@value #MAX_PREFETCH}. Prefetching saves a
  *     fast listener the round trip to the cluster, but buffered elements are unavailable to other consumers, even idle
@@ -23,6 +24,9 @@ import java.time.Duration;
  *     zero to {@link #MAX_SHUTDOWN_GRACE}
  * @param autoPrefetch whether the consumer {@linkplain #withAutoPrefetch sizes its buffer itself}, with
  *     {@code prefetch} as the upper limit
+ * @param batchMax the maximum number of elements in a call of a {@link BatchListener}; 1 to {@value DistributedQueue#MAX_RECEIVE}, or null
+ *     for {@value #DEFAULT_BATCH_MAX}. Such a consumer rounds {@code prefetch} up to whole batches, and applies {@code handlingMax} to each call
+ * @param batchWait how long the first element of a batch waits for further ones; zero to {@link #MAX_BATCH_WAIT}, or null for zero
  * @since 1.1
  */
 public record ConsumerSettings(
@@ -33,7 +37,9 @@ public record ConsumerSettings(
         Duration retryDelay,
         Duration retryDelayMax,
         Duration shutdownGrace,
-        boolean autoPrefetch) {
+        boolean autoPrefetch,
+        @Nullable Integer batchMax,
+        @Nullable Duration batchWait) {
     /** The maximum {@code concurrency}. */
     public static final int MAX_CONCURRENCY = 1_000;
 
@@ -77,6 +83,20 @@ public record ConsumerSettings(
     public static final Duration MAX_SHUTDOWN_GRACE = Duration.ofHours(1);
 
     /**
+     * The size of a batch if {@code batchMax} is null.
+     *
+     * @since 1.12
+     */
+    public static final int DEFAULT_BATCH_MAX = 100;
+
+    /**
+     * The maximum {@code batchWait}.
+     *
+     * @since 1.12
+     */
+    public static final Duration MAX_BATCH_WAIT = Duration.ofMinutes(5);
+
+    /**
      * The defaults: concurrency 1, no prefetch, a 30-second lease, at most one hour per element, retry delays from one
      * second to five minutes, and a grace period of ten seconds.
      */
@@ -88,7 +108,9 @@ public record ConsumerSettings(
             Duration.ofSeconds(1),
             Duration.ofMinutes(5),
             Duration.ofSeconds(10),
-            false);
+            false,
+            null,
+            null);
 
     /**
      * Creates and validates the settings.
@@ -115,6 +137,13 @@ public record ConsumerSettings(
                 isWithin(retryDelayMax, retryDelay, LONGEST_RETRY_DELAY),
                 "at least retry.delay (" + retryDelay.toMillis() + "ms), at most 30d");
         check("shutdown.grace", shutdownGrace, isWithin(shutdownGrace, Duration.ZERO, MAX_SHUTDOWN_GRACE), "0s to 1h");
+        if (batchMax != null) {
+            int max = DistributedQueue.MAX_RECEIVE;
+            check("batch.max", batchMax, batchMax >= 1 && batchMax <= max, "1 to " + max);
+        }
+        if (batchWait != null) {
+            check("batch.wait", batchWait, isWithin(batchWait, Duration.ZERO, MAX_BATCH_WAIT), "0s to 5m");
+        }
     }
 
     private static boolean isWithin(Duration value, Duration min, Duration max) {
@@ -134,7 +163,7 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withConcurrency(int value) {
         return new ConsumerSettings(
-                value, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch);
+                value, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, batchMax, batchWait);
     }
 
     /**
@@ -144,7 +173,7 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withPrefetch(int value) {
         return new ConsumerSettings(
-                concurrency, value, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, false);
+                concurrency, value, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, false, batchMax, batchWait);
     }
 
     /**
@@ -163,7 +192,7 @@ public record ConsumerSettings(
                 retryDelay,
                 retryDelayMax,
                 shutdownGrace,
-                true);
+                true, batchMax, batchWait);
     }
 
     /**
@@ -173,7 +202,7 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withLease(Duration value) {
         return new ConsumerSettings(
-                concurrency, prefetch, value, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch);
+                concurrency, prefetch, value, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, batchMax, batchWait);
     }
 
     /**
@@ -183,7 +212,7 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withHandlingMax(Duration value) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, value, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch);
+                concurrency, prefetch, lease, value, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, batchMax, batchWait);
     }
 
     /**
@@ -196,7 +225,7 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withRetryDelay(Duration initial, Duration max) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, handlingMax, initial, max, shutdownGrace, autoPrefetch);
+                concurrency, prefetch, lease, handlingMax, initial, max, shutdownGrace, autoPrefetch, batchMax, batchWait);
     }
 
     /**
@@ -208,6 +237,19 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withShutdownGrace(Duration value) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, value, autoPrefetch);
+                concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, value, autoPrefetch, batchMax, batchWait);
+    }
+
+    /**
+     * Returns a copy of these settings with the given limits for a {@link BatchListener}. Other listeners refuse them.
+     *
+     * @param max the maximum number of elements in a batch
+     * @param wait how long the first element of a batch waits for further ones; with zero, a batch has the elements that are ready
+     * @throws ConfigurationException if a value is out of range
+     * @since 1.12
+     */
+    public ConsumerSettings withBatch(int max, Duration wait) {
+        return new ConsumerSettings(
+                concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, max, wait);
     }
 }

@@ -176,6 +176,29 @@ public interface Delivery<E> {
     AtomicResult ackWith(AtomicPart... others);
 
     /**
+     * Adds parts to the acknowledgement that the worker sends after its listener has returned. They then apply atomically with it, as
+     * with {@link #ackWith}, but the listener does not wait for the commit:
+     *
+     * <pre>{@code
+     * order.addToAck(invoices.offering(invoice), totals.adding(customer, amount));
+     * }</pre>
+     *
+     * <p>The parts are discarded if the listener throws, is interrupted, or returns or rejects the element. If the step is not applied,
+     * the element is redelivered without counting an attempt, except that it is acknowledged after
+     * {@link AtomicResult.Status#DUPLICATE}. An exception of the step counts as if the listener had thrown it.
+     *
+     * @param parts the parts, which follow those of earlier calls
+     * @throws IllegalStateException unless a worker has passed this delivery to a listener that is still running; or if the delivery is
+     *     settled or was used in another step. After this method, the other ways to acknowledge the delivery throw it
+     * @throws IllegalArgumentException if a part acknowledges a delivery
+     * @since 1.12
+     */
+    default void addToAck(AtomicPart... parts) {
+        throw new IllegalStateException("cannot add parts to the acknowledgement of " + this
+                + ", because no worker has passed this object to a listener; use ackWith instead");
+    }
+
+    /**
      * Returns a part for {@link NGridNode#atomically} that acknowledges this delivery.
      *
      * @return the part, which has no effect until it is submitted
@@ -229,7 +252,7 @@ public interface Delivery<E> {
     /**
      * Returns the delivery that the current thread handles, for a {@link QueueListener} that gets only the element.
      *
-     * @return the delivery; empty unless a worker is calling its listener on this thread
+     * @return the delivery; empty unless a worker is calling its listener on this thread, and for a {@link BatchListener}
      * @since 1.5
      */
     static Optional<Delivery<?>> current() {

@@ -14,7 +14,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>Delivery is at least once: an element is also redelivered if the process crashes or the lease expires before the
  * listener returns. Processing must therefore either be idempotent or commit its results atomically with the
- * acknowledgement; see {@link Delivery#ackWith}.
+ * acknowledgement; see {@link Delivery#addToAck}. A {@link BatchListener} processes several elements per call.
  *
  * <p>An element is not started after its lease or its time to live has ended, after it was purged, deleted or moved, or
  * while its queue is paused. A listener that is already running continues; it can ask {@link Delivery#isHeld}, through

@@ -19,7 +19,7 @@
  *   <li><b>Offer and publish:</b> {@link io.ngrid.api.DistributedQueue}, {@link io.ngrid.api.DistributedTopic},
  *       {@link io.ngrid.api.TemporaryQueue}, {@link io.ngrid.api.OfferOptions}, {@link io.ngrid.api.OfferResult},
  *       {@link io.ngrid.api.OperationId}, {@link io.ngrid.api.HeaderFilter}.
- *   <li><b>Consume:</b> {@link io.ngrid.api.QueueListener}, {@link io.ngrid.api.DeliveryListener},
+ *   <li><b>Consume:</b> {@link io.ngrid.api.QueueListener}, {@link io.ngrid.api.DeliveryListener}, {@link io.ngrid.api.BatchListener},
  *       {@link io.ngrid.api.QueueConsumer}, {@link io.ngrid.api.ConsumerSettings}, {@link io.ngrid.api.Delivery},
  *       {@link io.ngrid.api.DeliveryId}.
  *   <li><b>Configure and inspect queues:</b> {@link io.ngrid.api.QueueSettings}, {@link io.ngrid.api.TopicSettings},

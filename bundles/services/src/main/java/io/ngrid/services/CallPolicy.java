@@ -134,7 +134,7 @@ enum CallPolicy {
         RETRY.assign(Delivery.class, """
                 element() headers() orderingKey() priority() timeToLive() attachment()
                 sequence() attempt() id() isHeld() acking() withoutContent() reportHolder(String,boolean)
-                ack() ackAsync() ackWith(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
+                ack() ackAsync() ackWith(AtomicPart[]) addToAck(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
         RETRY.assign(WorkerDelivery.class, "fail(Duration,String,StackTraceText)");
     }

@@ -1,5 +1,8 @@
 package io.ngrid.services;
 
+import io.ngrid.api.consumer.BatchLimits;
+import java.util.stream.Stream;
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
@@ -30,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a consumer for every {@link QueueListener} or {@link DeliveryListener} service that has the property
+ * Starts a consumer for every {@link QueueListener}, {@link DeliveryListener} or {@link BatchListener} service that has the property
  * {@code ngrid.queue} or {@code ngrid.topic}. Unregistering such a service blocks until {@link QueueConsumer#close} returns, so the listener
  * is never called afterwards.
  *
@@ -42,10 +45,12 @@ import org.slf4j.LoggerFactory;
         immediate = true)
 public final class QueueListeners implements ServiceTrackerCustomizer<QueueListener<Object>, QueueListeners.Running> {
     private static final Logger LOG = LoggerFactory.getLogger(QueueListeners.class);
-    private static final String FILTER = "(&(|(" + Constants.OBJECTCLASS + "=" + QueueListener.class.getName() + ")("
-            + Constants.OBJECTCLASS + "=" + DeliveryListener.class.getName() + "))(|(" + ListenerSettings.QUEUE + "=*)("
-            + ListenerSettings.TOPIC + "=*)(" + ListenerSettings.SUBSCRIPTION + "=*)(" + ListenerSettings.FILTER
-            + "=*)))";
+    private static final String FILTER = Stream.of(QueueListener.class, DeliveryListener.class, BatchListener.class)
+                    .map(type -> "(" + Constants.OBJECTCLASS + "=" + type.getName() + ")")
+                    .collect(Collectors.joining("", "(&(|", ")"))
+            + Stream.of(ListenerSettings.QUEUE, ListenerSettings.TOPIC, ListenerSettings.SUBSCRIPTION, ListenerSettings.FILTER)
+                    .map(key -> "(" + key + "=*)")
+                    .collect(Collectors.joining("", "(|", "))"));
 
     /** A tracked listener and its consumer. */
     static final class Running {
@@ -134,6 +139,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
             Map<String, Object> properties = FrameworkUtil.asMap(reference.getProperties());
             ListenerSettings settings = ListenerSettings.of(properties, source);
+            var unused = BatchLimits.of(settings.consumer(), running.listener); // the consumer may start only later
             running.source = source;
             running.properties.set(null);
             if (settings.equals(running.settings) || changeConsumer(running, settings)) {

@@ -1,5 +1,7 @@
 package io.ngrid.services;
 
+import io.ngrid.api.NotExecutedException;
+import java.util.List;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
@@ -164,10 +166,23 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
         proxy().ack();
     }
 
-    /** Starts nothing while the node is being replaced. If the node closes later, the worker calls {@link #ack}. */
+    /** Starts nothing while the node is being replaced. If the node closes without executing it, it is repeated on the next one. */
     @Override
-    public @Nullable PendingAck startAck(boolean beforeReceive) {
-        return current() instanceof WorkerDelivery own ? own.startAck(beforeReceive) : null;
+    public @Nullable PendingAck startAck(List<AtomicPart> parts, boolean withNext) {
+        PendingAck started = current() instanceof WorkerDelivery own ? own.startAck(parts, withNext) : null;
+        if (started == null) {
+            return null;
+        }
+        return () -> {
+            try {
+                return started.await();
+            } catch (NotExecutedException e) {
+                if (!RetryingInvocationHandler.isNodeClosed(e)) {
+                    throw e;
+                }
+                return ackWith(parts.toArray(AtomicPart[]::new));
+            }
+        };
     }
 
     @Override
@@ -189,6 +204,16 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     @Override
     public boolean hasBacklog() {
         return latest() instanceof WorkerDelivery own && own.hasBacklog();
+    }
+
+    @Override
+    public boolean allowsEarlyReceive() {
+        return latest() instanceof WorkerDelivery own && own.allowsEarlyReceive();
+    }
+
+    @Override
+    public boolean isDeliveredAlone() {
+        return latest() instanceof WorkerDelivery own && own.isDeliveredAlone();
     }
 
     @Override

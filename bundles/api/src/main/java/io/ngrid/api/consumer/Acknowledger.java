@@ -1,6 +1,5 @@
 package io.ngrid.api.consumer;
 
-import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
 import java.util.ArrayDeque;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -11,11 +10,10 @@ import org.jspecify.annotations.Nullable;
  * elements. The number that it takes over is limited, because a crash repeats their work.
  */
 final class Acknowledger<E> {
-    private record Entry<E>(HeldDelivery<E> held, PendingAck ack) {}
+    private record Entry<E>(HeldBatch<E> batch, Runnable acknowledged) {}
 
     private final int capacity;
     private final LeaseKeeper<E> leases;
-    private final DeliverySettler settler;
 
     /** An entry stays here until its acknowledgement has a definite result. */
     private final ArrayDeque<Entry<E>> pending;
@@ -25,19 +23,18 @@ final class Acknowledger<E> {
     /** Created by a waiting caller. A monitor would pin a virtual thread, and a lock can fail on a full heap [D5]. */
     private @Nullable CountDownLatch idle;
 
-    Acknowledger(int capacity, LeaseKeeper<E> leases, DeliverySettler settler) {
+    Acknowledger(int capacity, LeaseKeeper<E> leases) {
         this.capacity = capacity;
         this.pending = new ArrayDeque<>(capacity); // it would lose its entries if it failed to grow
         this.leases = leases;
-        this.settler = settler;
     }
 
-    /** Takes over a delivery and its lease. Returns false if it is full or closed; the caller then still owns them. */
-    synchronized boolean offer(HeldDelivery<E> held, PendingAck ack) {
+    /** Takes over a batch and its leases. Returns false if it is full or closed; the caller then still owns them. */
+    synchronized boolean offer(HeldBatch<E> batch, Runnable acknowledged) {
         if (closed || pending.size() >= capacity) {
             return false;
         }
-        pending.add(new Entry<>(held, ack));
+        pending.add(new Entry<>(batch, acknowledged));
         if (pending.size() == 1) {
             notifyAll();
         }
@@ -47,9 +44,9 @@ final class Acknowledger<E> {
     void run() {
         for (Entry<E> entry = awaitFirst(); entry != null; entry = awaitFirst()) {
             try {
-                settler.acknowledge(entry.held(), entry.ack());
+                entry.acknowledged().run();
             } finally {
-                leases.remove(entry.held());
+                leases.removeAll(entry.batch().elements());
                 removeFirst();
             }
         }

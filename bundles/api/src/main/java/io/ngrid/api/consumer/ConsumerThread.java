@@ -146,7 +146,11 @@ final class ConsumerThread {
 
     /** Whether a listener or a codec is running. Otherwise the thread can only be idle or waiting for the cluster. */
     synchronized boolean isInApplicationCode() {
-        return decoding || (call != null && !RECEIVE.equals(call));
+        return decoding || isInListener();
+    }
+
+    synchronized boolean isInListener() {
+        return call != null && !RECEIVE.equals(call);
     }
 
     /** Times a receive only while it is decoding, because it may also wait for an element or for the cluster. */

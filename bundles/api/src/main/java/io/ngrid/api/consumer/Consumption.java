@@ -1,5 +1,7 @@
 package io.ngrid.api.consumer;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -48,7 +50,7 @@ public final class Consumption<E> implements QueueConsumer {
     private final CloseTimeouts timeouts;
     private final long tickNanos;
     private final long bufferCheckNanos;
-    private final PrefetchBuffer<HeldDelivery<E>> buffer;
+    private final PrefetchBuffer<HeldBatch<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final Acknowledger<E> acknowledger;
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -68,19 +70,29 @@ public final class Consumption<E> implements QueueConsumer {
         this.queue = queue.name();
         this.timeouts = timeouts;
         this.tickNanos = settings.lease().toNanos() / 3;
-        AutoPrefetch auto = settings.autoPrefetch()
-                ? new AutoPrefetch(settings.concurrency(), settings.prefetch(), System.nanoTime())
-                : null;
+        BatchLimits batches = BatchLimits.of(settings, listener);
+        int prefetch = batches.batchesFor(settings.prefetch());
+        AutoPrefetch auto =
+                settings.autoPrefetch() ? new AutoPrefetch(settings.concurrency(), prefetch, System.nanoTime()) : null;
         this.bufferCheckNanos = auto == null ? PAUSE_CHECK_NANOS : AutoPrefetch.HORIZON_NANOS;
-        this.buffer = new PrefetchBuffer<>(settings.prefetch(), auto, DistributedQueue.MAX_RECEIVE);
+        this.buffer = new PrefetchBuffer<>(prefetch, auto, DistributedQueue.MAX_RECEIVE / batches.max());
         this.leases = new LeaseKeeper<>(this.queue, settings);
         DeliverySettler settlement =
                 new DeliverySettler(this.queue, new OutageLog(this.queue, "settle elements"), stopRetrying);
-        FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
+        String listenerName = listener.getClass().getName();
         QueueOrder order = new QueueOrder(queue);
         Receiver<E> receiver = new Receiver<>(
-                queue, settings, buffer, leases, order, new OutageLog(this.queue, "receive"), closing, this::close);
-        this.acknowledger = new Acknowledger<>(settings.prefetch(), leases, settlement);
+                queue, settings, batches, buffer, leases, order, new OutageLog(this.queue, "receive"), closing, this::close);
+        this.acknowledger = new Acknowledger<>(prefetch, leases);
+        Redeliveries<E> redeliveries = new Redeliveries<>(
+                settings,
+                buffer,
+                leases,
+                order,
+                settlement,
+                new FailureLog(this.queue, listenerName),
+                new UncountedReturns(),
+                new Refusals(new OutageLog(this.queue, "complete elements"), closing));
         this.supervisor = new Supervisor<>(
                 this.queue,
                 listener.getClass(),
@@ -88,16 +100,13 @@ public final class Consumption<E> implements QueueConsumer {
                 buffer,
                 leases,
                 new Worker<>(
-                        settings,
                         buffer,
                         leases,
-                        order,
-                        settlement,
-                        acknowledger,
                         receiver,
-                        failures,
-                        new UncountedReturns(),
-                        new Refusals(new OutageLog(this.queue, "complete elements"), closing),
+                        new Acknowledgements<>(settlement, redeliveries),
+                        acknowledger,
+                        redeliveries,
+                        new FailureLog(this.queue, listenerName),
                         listener),
                 receiver,
                 acknowledger);
@@ -146,6 +155,17 @@ public final class Consumption<E> implements QueueConsumer {
      */
     public static Optional<Delivery<?>> currentDelivery() {
         return Optional.ofNullable(TrackingDelivery.current());
+    }
+
+    /**
+     * Returns whether a worker is calling its listener on the current thread.
+     *
+     * @return {@code true} also for a batch, which has no {@linkplain Delivery#current current delivery}
+     * @since 1.12
+     */
+    public static boolean isInListener() {
+        ConsumerThread thread = ConsumerThread.current();
+        return thread != null && thread.isInListener();
     }
 
     /**
@@ -203,7 +223,7 @@ public final class Consumption<E> implements QueueConsumer {
                 TimeUnit.NANOSECONDS.timedJoin(last.thread(), wait);
             } else if (!closed.await(wait, TimeUnit.NANOSECONDS)) {
                 releaseIfQueuePaused();
-                buffer.releaseIfOverdue(System.nanoTime(), leases::release);
+                buffer.releaseIfOverdue(System.nanoTime(), leases::releaseBatches);
                 supervisor.replaceEndedThreads();
             }
         }
@@ -216,12 +236,13 @@ public final class Consumption<E> implements QueueConsumer {
      */
     private void releaseIfQueuePaused() {
         boolean paused = buffer.elements().stream()
+                .flatMap(batch -> batch.elements().stream())
                 .map(held -> held.delivery() instanceof WorkerDelivery own ? own.standing() : Standing.HELD)
                 .filter(Standing::isLeased)
                 .limit(1)
                 .anyMatch(standing -> standing == Standing.PAUSED);
         if (paused) {
-            leases.release(buffer.drainAndBackOff());
+            leases.releaseBatches(buffer.drainAndBackOff());
         }
     }
 
@@ -332,7 +353,7 @@ public final class Consumption<E> implements QueueConsumer {
     private static boolean shutDown(List<Consumption<?>> consumers) {
         consumers.forEach(Consumption::releasePrefetched);
         boolean uninterrupted = true;
-        List<Object> aborted = new ArrayList<>();
+        Set<Object> aborted = new HashSet<>();
         long now = System.nanoTime();
         // Earliest first, so that a long grace period does not extend a short one.
         consumers.sort(Comparator.comparingLong(consumer -> consumer.graceEndNanos - now));
@@ -358,14 +379,16 @@ public final class Consumption<E> implements QueueConsumer {
         return threads;
     }
 
-    /** Interrupts the calls that are still running and returns their subjects. */
-    private List<Object> abortCalls() {
+    /** Interrupts the calls that are still running and returns their deliveries. */
+    private Set<Object> abortCalls() {
         stopRetrying.countDown();
-        List<Object> aborted = new ArrayList<>();
+        Set<Object> aborted = new HashSet<>();
         for (ConsumerThread thread : otherThreads()) {
             ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
             if (call != null) {
-                aborted.add(call.subject());
+                if (call.subject() instanceof HeldBatch<?> batch) {
+ aborted.addAll(batch.elements());
+}
                 LOG.warn(
                         "queue={} {}: interrupting the listener because the consumer is closing",
                         queue,
@@ -375,11 +398,11 @@ public final class Consumption<E> implements QueueConsumer {
         return aborted;
     }
 
-    private boolean finishClose(List<Object> aborted, long deadlineNanos) {
+    private boolean finishClose(Set<Object> aborted, long deadlineNanos) {
         List<ConsumerThread> threads = otherThreads();
         boolean uninterrupted = join(threads, deadlineNanos);
         awaitReleases(deadlineNanos);
-        leases.all().stream().filter(aborted::contains).forEach(leases::remove);
+        leases.removeAll(leases.all().stream().filter(aborted::contains).toList());
         for (ConsumerThread thread : threads) {
             if (thread.isInApplicationCode()) { // a thread that waits for the cluster logs its own outcome
                 LOG.warn(

@@ -4,7 +4,6 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StaleDeliveryException;
-import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -28,18 +27,22 @@ final class DeliverySettler {
         this.stopRetrying = stopRetrying;
     }
 
-    /** Waits for an acknowledgement, and repeats it until it has a definite result. */
-    void acknowledge(HeldDelivery<?> held, PendingAck started) {
-        settle(held, "acknowledge", started::await, held.delivery()::ack);
+    /**
+     * Runs {@code first}, which waits for an acknowledgement, and repeats that until it has a definite result.
+     *
+     * @param maybeExecuted whether an earlier acknowledgement has an unknown outcome, so that a stale delivery is expected
+     */
+    void acknowledge(HeldDelivery<?> held, Runnable first, boolean maybeExecuted) {
+        settle(held, "acknowledge", first, held.delivery()::ack, maybeExecuted);
     }
 
     /** Runs {@code call}, which returns the element to the queue, until it has a definite result. */
     void giveBack(HeldDelivery<?> held, Runnable call) {
-        settle(held, "give back", call, call);
+        settle(held, "give back", call, call, false);
     }
 
-    private void settle(HeldDelivery<?> held, String action, Runnable first, Runnable retry) {
-        boolean maybeExecuted = false;
+    private void settle(HeldDelivery<?> held, String action, Runnable first, Runnable retry, boolean isRepeated) {
+        boolean maybeExecuted = isRepeated;
         for (int failures = 1; ; failures++) {
             try {
                 (failures == 1 ? first : retry).run();

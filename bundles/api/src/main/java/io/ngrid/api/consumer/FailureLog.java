@@ -40,4 +40,14 @@ final class FailureLog {
         }
         return decision != TraceLimiter.Decision.OMIT;
     }
+
+    /** Without this entry, a listener that fails only for batches would be slow for no visible reason. */
+    synchronized void batchFailed(HeldBatch<?> batch, FailureReason failure, long nowNanos) {
+        String format = "queue={} {} listener={}: its listener failed for a batch, and is called with each element alone";
+        if (limiter.decide(failure, nowNanos) == TraceLimiter.Decision.LOG) {
+            LOG.warn(format, queue, batch, listener, failure.trace());
+        } else {
+            LOG.debug(format, queue, batch, listener, failure.trace());
+        }
+    }
 }

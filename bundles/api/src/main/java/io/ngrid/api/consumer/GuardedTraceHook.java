@@ -55,9 +55,19 @@ final class GuardedTraceHook implements TraceHook {
         return new GuardedSpan(get(() -> hook.process(queue, sequence, attempt, headers), NO_SPAN));
     }
 
+    @Override
+    public Span process(String queue, List<Map<String, String>> elements) {
+        return new GuardedSpan(get(() -> hook.process(queue, elements), NO_SPAN));
+    }
+
     /** Also guards the getters, because an application can wrap its queues and deliveries. */
-    Span process(DistributedQueue<?> queue, Delivery<?> delivery) {
-        return get(() -> process(queue.name(), delivery.sequence(), delivery.attempt(), delivery.headers()), NO_SPAN);
+    Span process(DistributedQueue<?> queue, List<? extends Delivery<?>> deliveries) {
+        Delivery<?> first = deliveries.get(0);
+        return get(
+                () -> deliveries.size() == 1
+                        ? process(queue.name(), first.sequence(), first.attempt(), first.headers())
+                        : process(queue.name(), deliveries.stream().map(Delivery::headers).toList()),
+                NO_SPAN);
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.ngrid.api.Delivery;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A delivery that this consumer holds. Its stages are WAITING -> WORKING -> SETTLING, or WAITING -> DROPPED. A delivery
+ * A delivery that this consumer holds. Its stages are WAITING -> WORKING -> SETTLING, or WAITING -> DROPPED. After a failed batch, it is WAITING again. A delivery
  * is never dropped while its listener runs, because another worker would then process the element concurrently.
  */
 final class HeldDelivery<E> {
@@ -32,12 +32,22 @@ final class HeldDelivery<E> {
     /** Claims the delivery for a worker. Returns false if it has been dropped. */
     boolean begin(long nowNanos) {
         startNanos = nowNanos;
-        return stage.compareAndSet(Stage.WAITING, Stage.WORKING);
+        boolean claimed = stage.compareAndSet(Stage.WAITING, Stage.WORKING);
+        if (claimed && delivery instanceof WorkerDelivery own) {
+            own.handlingStarted(nowNanos);
+        }
+        return claimed;
     }
 
     /** Records that the listener has returned or thrown. */
     void end() {
         stage.set(Stage.SETTLING);
+    }
+
+    /** Lets a worker claim the delivery again. */
+    void waitAgain() {
+        delivery.reportHolder("", false);
+        stage.set(Stage.WAITING);
     }
 
     /** Prevents processing from starting. Returns false if the delivery has already been started or dropped. */
@@ -49,8 +59,8 @@ final class HeldDelivery<E> {
         return stage.get() == Stage.DROPPED;
     }
 
-    boolean hasEnded() {
-        return stage.get() == Stage.SETTLING;
+    boolean isWaiting() {
+        return stage.get() == Stage.WAITING;
     }
 
     boolean isProcessing() {

@@ -42,8 +42,11 @@ final class LeaseKeeper<E> {
         held.addAll(received);
     }
 
-    void remove(HeldDelivery<E> settled) {
-        held.remove(settled);
+    /** Allocates nothing, because it also runs after an error. */
+    void removeAll(List<HeldDelivery<E>> settled) {
+        for (int i = 0; i < settled.size(); i++) {
+            held.remove(settled.get(i));
+        }
     }
 
     List<HeldDelivery<E>> all() {
@@ -64,6 +67,17 @@ final class LeaseKeeper<E> {
             return dropped.size();
         } catch (Error e) {
             abandon(candidates);
+            throw e;
+        }
+    }
+
+    void releaseBatches(List<HeldBatch<E>> batches) {
+        try {
+            release(HeldBatch.elementsOf(batches));
+        } catch (Error e) {
+            for (int i = 0; i < batches.size(); i++) {
+                abandon(batches.get(i).elements());
+            }
             throw e;
         }
     }

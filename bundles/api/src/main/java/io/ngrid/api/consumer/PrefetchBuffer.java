@@ -1,5 +1,7 @@
 package io.ngrid.api.consumer;
 
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.locks.LockSupport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,16 +11,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes elements from the receiver thread to the workers. Demand is limited to the idle workers plus the prefetch,
- * so that elements do not pile up in one process while another is idle.
+ * so that elements do not pile up in one process while another is idle. An element of this buffer is the input of one call of the listener.
+ *
+ * <p>Only workers wait on the monitor, and the receiver thread parks, so that an element wakes one thread.
  */
 final class PrefetchBuffer<T> {
     private final int prefetch;
     private final @Nullable AutoPrefetch auto;
     private final int maxBatch;
     private final ArrayDeque<T> buffered = new ArrayDeque<>();
+
+    /** The elements of failed batches. They precede the others, and never become overdue, or they would form the same batch again. */
+    private final ArrayDeque<T> repeated = new ArrayDeque<>();
+
     private final LimitedPrefetch limited = new LimitedPrefetch();
     private volatile boolean isQueueLimited;
     private int idleWorkers;
+
+    /** The busy workers that count as idle; see {@link EarlyReceive}. */
+    private int earlyWorkers;
+
+    private long lastAddedNanos;
+    private @Nullable Thread receiver;
     private boolean suspended;
     private boolean paused;
     private boolean closed;
@@ -26,8 +40,8 @@ final class PrefetchBuffer<T> {
     /** Whether the receiver thread is between two calls of {@link #awaitDemand}. */
     private boolean receiving;
 
-    /** Whether overdue elements are being released. A new receive would return their successors. */
-    private boolean releasing;
+    /** The number of threads that are releasing buffered elements. A new receive would return their successors. */
+    private int releasing;
 
     /** Whether the current receive began before the buffer was released, so that its elements could overtake. */
     private boolean receiveOutdated;
@@ -51,21 +65,37 @@ final class PrefetchBuffer<T> {
     }
 
     /** Waits for demand and returns the number of elements to request, or 0 if the buffer is closed. */
-    synchronized int awaitDemand() throws InterruptedException {
-        receiving = false;
-        while (!closed) {
-            long backoffNanos = remainingBackoffNanos();
+    int awaitDemand() throws InterruptedException {
+        while (true) {
+            long backoffNanos;
+            synchronized (this) {
+                receiver = Thread.currentThread();
+                receiving = false;
+                if (closed) {
+                    return 0;
+                }
+                backoffNanos = remainingBackoffNanos();
+                if (backoffNanos <= 0 && demand() > 0) {
+                    receiving = true;
+                    receiveOutdated = false;
+                    return Math.min(demand(), maxBatch);
+                }
+            }
             if (backoffNanos > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, backoffNanos);
-            } else if (demand() > 0) {
-                receiving = true;
-                receiveOutdated = false;
-                return Math.min(demand(), maxBatch);
+                LockSupport.parkNanos(this, backoffNanos);
             } else {
-                wait();
+                LockSupport.park(this);
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
         }
-        return 0;
+    }
+
+    private void wakeReceiver() {
+        if (!receiving) {
+            LockSupport.unpark(receiver);
+        }
     }
 
     private long remainingBackoffNanos() {
@@ -83,7 +113,7 @@ final class PrefetchBuffer<T> {
                     System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RetryDelays.millisAfterFailedCalls(count));
             backoffs = count;
         }
-        receiveOutdated = prefetch > 0; // without prefetch, that receive is for a concurrent worker
+        receiveOutdated |= prefetch > 0; // without prefetch, that receive is for a concurrent worker
         return drain();
     }
 
@@ -92,13 +122,14 @@ final class PrefetchBuffer<T> {
         if (backoffs > 0) {
             synchronized (this) {
                 backoffs = 0;
-                notifyAll();
+                wakeReceiver();
             }
         }
     }
 
     private int demand() {
-        return suspended || paused || releasing ? 0 : idleWorkers + limit() - buffered.size();
+        return suspended || paused || releasing > 0
+ ? 0 : idleWorkers + earlyWorkers + limit() - buffered.size() - repeated.size();
     }
 
     private int limit() {
@@ -130,32 +161,52 @@ final class PrefetchBuffer<T> {
     }
 
     /** Whether a worker may receive its next element itself: nothing is to be prefetched, and it would overtake nothing. */
-    boolean mayBypass() {
-        if (auto == null) {
-            return prefetch == 0 && isAccepting();
-        }
-        synchronized (this) {
-            return buffered.isEmpty() && !receiving && !releasing && limit() == 0 && isAccepting();
-        }
+    synchronized boolean mayBypass() {
+        return isAccepting()
+                && repeated.isEmpty()
+                && (auto == null ? prefetch == 0 : buffered.isEmpty() && !receiving && releasing == 0 && limit() == 0);
     }
 
-    /** With automatic prefetch, passes all buffered elements to {@code release} if the oldest has waited too long. */
+    /** Requests an element for a worker that will soon be idle. */
+    synchronized void requestEarly() {
+        earlyWorkers++;
+        wakeReceiver();
+    }
+
+    /** Withdraws all early requests, and passes the buffered elements to {@code release}. */
+    void cancelEarly(Consumer<List<T>> release) {
+        releaseIf(() -> true, release);
+    }
+
+    /** Passes all buffered elements to {@code release} if the oldest has waited too long, unless the prefetch is a fixed number above 0. */
     void releaseIfOverdue(long nowNanos, Consumer<List<T>> release) {
-        List<T> overdue;
+        releaseIf(() -> repeated.isEmpty() && isOverdue(nowNanos), release);
+    }
+
+    private boolean isOverdue(long nowNanos) {
+        if (auto != null) {
+            return auto.checkOverdue(buffered.size(), nowNanos);
+        }
+        return prefetch == 0 && buffered.size() > idleWorkers && nowNanos - lastAddedNanos > AutoPrefetch.HORIZON_NANOS;
+    }
+
+    private void releaseIf(BooleanSupplier condition, Consumer<List<T>> release) {
+        List<T> elements;
         synchronized (this) {
-            if (auto == null || !auto.checkOverdue(buffered.size(), nowNanos)) {
+            if (!condition.getAsBoolean()) {
                 return;
             }
-            overdue = drain();
-            releasing = true;
+            elements = drainPrefetched();
+            earlyWorkers = 0;
+            releasing++;
             receiveOutdated = true;
         }
         try {
-            release.accept(overdue);
+            release.accept(elements);
         } finally {
             synchronized (this) {
-                releasing = false;
-                notifyAll();
+                releasing--;
+                wakeReceiver();
             }
         }
     }
@@ -172,21 +223,46 @@ final class PrefetchBuffer<T> {
         if (auto != null) {
             auto.added(elements.size(), bytes);
         }
-        notifyAll();
+        if (!elements.isEmpty()) {
+            lastAddedNanos = System.nanoTime();
+        }
+        wakeWorkers(elements.size());
         return true;
     }
 
-    /** Waits for an element. Returns null if the buffer is closed. */
-    synchronized @Nullable T take() throws InterruptedException {
-        idleWorkers++;
-        if (!receiving) { // otherwise only the other idle workers would wake
-            notifyAll();
+    /** Adds the elements of a failed batch. Returns false if the buffer is closed, suspended or paused; the caller then still owns them. */
+    synchronized boolean addRepeated(List<T> elements) {
+        if (!isAccepting()) {
+            return false;
         }
+        repeated.addAll(elements);
+        wakeWorkers(elements.size());
+        return true;
+    }
+
+    @SuppressWarnings("NotifyNotNotifyAll") // Each waiting thread can take any element, and an interrupt loses no notification.
+    private void wakeWorkers(int elements) {
+        for (int i = Math.min(elements, idleWorkers); i > 0; i--) {
+            notify();
+        }
+    }
+
+    /**
+     * Waits for an element. Returns null if the buffer is closed.
+     *
+     * @param requested whether the worker has called {@link #requestEarly} since it last took one
+     */
+    synchronized @Nullable T take(boolean requested) throws InterruptedException {
+        idleWorkers++;
+        if (requested && earlyWorkers > 0) {
+            earlyWorkers--;
+        }
+        wakeReceiver();
         try {
-            while (!closed && buffered.isEmpty()) {
+            while (!closed && isEmpty()) {
                 wait();
             }
-            return buffered.poll();
+            return repeated.isEmpty() ? buffered.poll() : repeated.poll();
         } finally {
             idleWorkers--;
         }
@@ -197,11 +273,13 @@ final class PrefetchBuffer<T> {
     }
 
     synchronized boolean isEmpty() {
-        return buffered.isEmpty();
+        return buffered.isEmpty() && repeated.isEmpty();
     }
 
     synchronized List<T> elements() {
-        return List.copyOf(buffered);
+        List<T> all = new ArrayList<>(repeated);
+        all.addAll(buffered);
+        return all;
     }
 
     synchronized boolean isSuspended() {
@@ -212,7 +290,7 @@ final class PrefetchBuffer<T> {
     synchronized void setSuspended(boolean value) {
         if (suspended != value) {
             suspended = value;
-            notifyAll();
+            wakeReceiver();
         }
     }
 
@@ -229,19 +307,29 @@ final class PrefetchBuffer<T> {
 
     synchronized void resume() {
         paused = false;
-        notifyAll();
+        wakeReceiver();
     }
 
     /** Wakes all waiting threads and discards the buffered elements. */
     synchronized void close() {
         closed = true;
+        notifyAll();
         drain();
     }
 
     synchronized List<T> drain() {
+        List<T> drained = elements();
+        repeated.clear();
+        buffered.clear();
+        wakeReceiver();
+        return drained;
+    }
+
+    /** Like {@link #drain}, but keeps the elements of failed batches. */
+    synchronized List<T> drainPrefetched() {
         List<T> drained = new ArrayList<>(buffered);
         buffered.clear();
-        notifyAll();
+        wakeReceiver();
         return drained;
     }
 }

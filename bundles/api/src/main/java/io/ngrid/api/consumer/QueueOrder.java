@@ -22,6 +22,10 @@ final class QueueOrder {
         this.queue = queue;
     }
 
+    boolean isStrict() {
+        return strict;
+    }
+
     /** Returns how many elements to request. */
     int limit(int wanted) {
         return strict ? 1 : wanted;

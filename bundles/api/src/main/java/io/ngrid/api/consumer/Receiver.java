@@ -1,5 +1,8 @@
 package io.ngrid.api.consumer;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.ArrayList;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -19,7 +22,8 @@ import org.slf4j.LoggerFactory;
 record Receiver<E>(
         DistributedQueue<E> queue,
         ConsumerSettings settings,
-        PrefetchBuffer<HeldDelivery<E>> buffer,
+        BatchLimits batches,
+        PrefetchBuffer<HeldBatch<E>> buffer,
         LeaseKeeper<E> leases,
         QueueOrder order,
         OutageLog outageLog,
@@ -33,6 +37,15 @@ record Receiver<E>(
      * declared. With the backoff, this many failures last about 6 s.
      */
     static final int QUIET_FAILURES_AT_START = 6;
+
+    /**
+     * A batch that further elements can join.
+     *
+     * @param sinceNanos when its first element arrived
+     * @param decodedBefore the {@link ConsumerThread#decodedBytes} that do not belong to it
+     * @param wasLimited whether its receive asked for only one element, because the queue might have been strict
+     */
+    record OpenBatch<E>(List<HeldDelivery<E>> elements, long sinceNanos, long decodedBefore, boolean wasLimited) {}
 
     void run(ConsumerThread thread) {
         int failures = 0;
@@ -74,26 +87,96 @@ record Receiver<E>(
         }
     }
 
+    /** @param wanted the number of batches */
     private void fillBuffer(ConsumerThread thread, int wanted, Duration wait) throws InterruptedException {
         while (leases.hasUnconfirmedReleases() && !buffer.isStopped()) {
             leases.confirmRelease();
         }
-        long decodedBefore = thread.decodedBytes();
-        List<HeldDelivery<E>> held = receive(thread, wanted, wait);
+        OpenBatch<E> received = receiveOpen(thread, wanted * batches.max(), wait);
+        List<HeldDelivery<E>> held = received.elements();
         try {
-            long bytes = settings.autoPrefetch() ? thread.decodedBytes() - decodedBefore + metadataBytes(held) : 0;
+            List<HeldBatch<E>> all = HeldBatch.split(held, batches.max());
             int kept = !held.isEmpty() && held.get(0).delivery() instanceof WorkerDelivery own
-                    ? Math.min(held.size(), buffer.setQueueLimit(own.queueLimit()))
-                    : held.size();
-            if (!buffer.add(held.subList(0, kept), bytes)) {
+                    ? Math.min(all.size(), buffer.setQueueLimit(own.queueLimit()))
+                    : all.size();
+            // Full batches do not wait for the last one.
+            int full = kept < all.size() ? kept : held.size() / batches.max();
+            long bytes = settings.autoPrefetch() ? bytes(thread, received) : 0;
+            if (!buffer.add(all.subList(0, full), bytes)) {
                 leases.release(held);
-            } else if (kept < held.size()) {
-                leases.release(held.subList(kept, held.size()));
+            } else if (kept < all.size()) {
+                leases.releaseBatches(all.subList(kept, all.size()));
+            } else if (full < all.size()) {
+                addLast(thread, received, all.get(full));
             }
         } catch (RuntimeException | Error e) {
             leases.abandon(held);
             throw e;
         }
+    }
+
+    private void addLast(ConsumerThread thread, OpenBatch<E> received, HeldBatch<E> last) {
+        long share = (thread.decodedBytes() - received.decodedBefore()) * last.elements().size() / received.elements().size();
+        OpenBatch<E> open = new OpenBatch<>(
+                new ArrayList<>(last.elements()), received.sinceNanos(), thread.decodedBytes() - share, received.wasLimited());
+        try {
+            if (!buffer.add(List.of(complete(thread, open)), bytes(thread, open))) {
+                leases.release(open.elements());
+            }
+        } catch (RuntimeException | Error e) {
+            leases.abandon(open.elements());
+            throw e;
+        }
+    }
+
+    private OpenBatch<E> receiveOpen(ConsumerThread thread, int wanted, Duration wait) throws InterruptedException {
+        long decodedBefore = thread.decodedBytes();
+        boolean wasLimited = order.isStrict();
+        return new OpenBatch<>(receive(thread, wanted, wait), System.nanoTime(), decodedBefore, wasLimited);
+    }
+
+    /** Adds elements to a batch until it is full, or its wait has ended. */
+    HeldBatch<E> complete(ConsumerThread thread, OpenBatch<E> open) {
+        List<HeldDelivery<E>> batch = open.elements();
+        boolean mayLackReadyElements = open.wasLimited();
+        while (batch.size() < order.limit(batches.max())
+                && !isDeliveredAlone(batch.get(0))
+                && !leases.hasUnconfirmedReleases()
+                && bytes(thread, open) < BatchLimits.MAX_BYTES) {
+            long remainingNanos = Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos()));
+            if (remainingNanos == 0 && !mayLackReadyElements) {
+                break;
+            }
+            mayLackReadyElements = false;
+            List<HeldDelivery<E>> more = tryReceive(thread, batches.max() - batch.size(), Duration.ofNanos(remainingNanos));
+            if (more.isEmpty() || !mayJoin(more, batch)) {
+                leases.release(more);
+                break;
+            }
+            batch.addAll(more);
+        }
+        return new HeldBatch<>(batch);
+    }
+
+    /** One receive never has two elements of a key, but an element of the batch can have left the queue since it was received. */
+    private boolean mayJoin(List<HeldDelivery<E>> more, List<HeldDelivery<E>> batch) {
+        Set<String> keys = more.stream()
+                .flatMap(held -> held.delivery().orderingKey().stream())
+                .collect(Collectors.toSet());
+        return !order.isStrict()
+                && !isDeliveredAlone(more.get(0))
+                && (keys.isEmpty()
+                        || batch.stream()
+                                .flatMap(held -> held.delivery().orderingKey().stream())
+                                .noneMatch(keys::contains));
+    }
+
+    private static boolean isDeliveredAlone(HeldDelivery<?> held) {
+        return held.delivery() instanceof WorkerDelivery own && own.isDeliveredAlone();
+    }
+
+    private long bytes(ConsumerThread thread, OpenBatch<E> batch) {
+        return thread.decodedBytes() - batch.decodedBefore() + metadataBytes(batch.elements());
     }
 
     /** The approximate size of the attachments and headers, which the codec does not see. */
@@ -109,21 +192,28 @@ record Receiver<E>(
     }
 
     /**
-     * Receives an element for the current worker thread, which saves two thread switches. Returns null if none is ready
+     * Receives the ready elements of a batch for the current worker thread, which saves two thread switches. Returns null if none is ready
      * or the call fails. The worker then turns to the buffer, and the receiver thread reports a lasting failure.
      */
     @Nullable
-    HeldDelivery<E> receiveReady(ConsumerThread thread) {
-        try {
-            List<HeldDelivery<E>> held = receive(thread, 1, Duration.ZERO);
-            if (!held.isEmpty() && buffer.isAccepting()) {
-                return held.get(0);
-            }
-            leases.release(held);
-        } catch (InterruptedException | RuntimeException | Error e) {
-            LOG.debug("queue={}: cannot receive together with an acknowledgement", queue.name(), Printable.trace(e));
+    OpenBatch<E> receiveReady(ConsumerThread thread) {
+        long decodedBefore = thread.decodedBytes();
+        boolean wasLimited = order.isStrict();
+        List<HeldDelivery<E>> held = tryReceive(thread, batches.max(), Duration.ZERO);
+        if (!held.isEmpty() && buffer.isAccepting()) {
+            return new OpenBatch<>(new ArrayList<>(held), System.nanoTime(), decodedBefore, wasLimited);
         }
+        leases.release(held);
         return null;
+    }
+
+    private List<HeldDelivery<E>> tryReceive(ConsumerThread thread, int wanted, Duration wait) {
+        try {
+            return receive(thread, wanted, wait);
+        } catch (InterruptedException | RuntimeException | Error e) {
+            LOG.debug("queue={}: cannot receive further elements", queue.name(), Printable.trace(e));
+            return List.of();
+        }
     }
 
     /** Returns the elements that the consumer may keep, with their leases tracked, and releases the others. */

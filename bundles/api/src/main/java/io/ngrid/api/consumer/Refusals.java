@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.StorageFullException;
@@ -27,6 +28,8 @@ final class Refusals {
     /** The elements that were refused for the first time since the last success. */
     private final AtomicInteger consecutive = new AtomicInteger();
 
+    private final AtomicLong requestedPauseMillis = new AtomicLong();
+
     Refusals(OutageLog log, CountDownLatch closing) {
         this.log = log;
         this.closing = closing;
@@ -47,7 +50,7 @@ final class Refusals {
     }
 
     /**
-     * Records a refusal, and returns how long the thread must pause so that it does not turn a whole backlog into delayed
+     * Records a refusal, and returns how long the worker must pause so that it does not turn a whole backlog into delayed
      * elements. An element that was returned before causes no pause, or a few of them would hold up all later ones.
      *
      * @param returns how often the element has been returned, including this time
@@ -62,9 +65,18 @@ final class Refusals {
         return excess <= 0 ? 0 : Math.min(RetryDelays.millisAfterFailedCalls(excess), MAX_PAUSE_MILLIS);
     }
 
-    void pause(long millis) {
+    /** The thread that waits for acknowledgements must not pause itself, because it would keep the other elements in flight. */
+    void requestPause(long millis) {
+        requestedPauseMillis.accumulateAndGet(millis, Math::max);
+    }
+
+    /** Called by a worker thread between two calls of the listener. */
+    void pauseIfRequested() {
+        if (requestedPauseMillis.get() == 0) {
+            return;
+        }
         try {
-            boolean unused = closing.await(millis, TimeUnit.MILLISECONDS);
+            boolean unused = closing.await(requestedPauseMillis.getAndSet(0), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             // left over from the listener
         }

@@ -18,7 +18,7 @@ final class Supervisor<E> {
     private final String queue;
     private final Class<?> listener;
     private final ConsumerSettings settings;
-    private final PrefetchBuffer<HeldDelivery<E>> buffer;
+    private final PrefetchBuffer<HeldBatch<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final Worker<E> worker;
     private final Receiver<E> receiver;
@@ -33,7 +33,7 @@ final class Supervisor<E> {
             String queue,
             Class<?> listener,
             ConsumerSettings settings,
-            PrefetchBuffer<HeldDelivery<E>> buffer,
+            PrefetchBuffer<HeldBatch<E>> buffer,
             LeaseKeeper<E> leases,
             Worker<E> worker,
             Receiver<E> receiver,
@@ -51,7 +51,7 @@ final class Supervisor<E> {
     /** Checks all threads and starts missing ones. An interrupted call has until the next check to return. */
     void check(long nowNanos) {
         if (checkThreads(nowNanos)) {
-            leases.release(buffer.drain());
+            leases.releaseBatches(buffer.isSuspended() ? buffer.drain() : buffer.drainPrefetched());
         }
     }
 

@@ -66,6 +66,16 @@ public interface TraceHook {
     Span process(String queue, long sequence, int attempt, Map<String, String> headers);
 
     /**
+     * Like {@link #process(String, long, int, Map)}, for a batch of several elements.
+     *
+     * @param queue the name of the queue
+     * @param elements the headers of each element
+     * @return the span
+     * @since 1.12
+     */
+    Span process(String queue, List<Map<String, String>> elements);
+
+    /**
      * Captures the context of this thread, for a call that another thread may issue.
      *
      * @return makes that context current, and returns what restores the previous one

@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import java.util.List;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,12 +44,12 @@ public final class Tracing {
      */
     public static @Nullable TraceHook hookForReceive() {
         TraceHook hook = hook();
-        return hook == null || (ConsumerThread.current() != null && TrackingDelivery.current() == null) ? null : hook;
+        return hook == null || (ConsumerThread.current() != null && !Consumption.isInListener()) ? null : hook;
     }
 
     /** Starts the span of a handler. */
-    static TraceHook.Span process(DistributedQueue<?> queue, Delivery<?> delivery) {
+    static TraceHook.Span process(DistributedQueue<?> queue, List<? extends Delivery<?>> deliveries) {
         GuardedTraceHook hook = INSTALLED.get();
-        return hook == null ? GuardedTraceHook.NO_SPAN : hook.process(queue, delivery);
+        return hook == null ? GuardedTraceHook.NO_SPAN : hook.process(queue, deliveries);
     }
 }

@@ -1,5 +1,11 @@
 package io.ngrid.api.consumer;
 
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.List;
+import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
@@ -24,31 +30,47 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     private static final ThreadLocal<@Nullable Delivery<?>> CURRENT = new ThreadLocal<>();
 
+    private final HeldDelivery<E> held;
     private final Delivery<E> delivery;
+    private final @Nullable EarlyReceive<E> early;
     private volatile boolean settled;
+    private volatile boolean acknowledged;
     private volatile boolean reportedLost;
 
     // Guarded by this.
     private Step step = Step.NONE;
     private @Nullable DeliveryId id;
     private @Nullable Throwable refusal;
+    private @Nullable AddedParts added;
     private boolean returned;
 
-    TrackingDelivery(Delivery<E> delivery) {
-        this.delivery = delivery;
+    /** @param early null if the next element is never received before the listener has returned */
+    TrackingDelivery(HeldDelivery<E> held, @Nullable EarlyReceive<E> early) {
+        this.held = held;
+        this.delivery = held.delivery();
+        this.early = early;
+    }
+
+    HeldDelivery<E> held() {
+        return held;
     }
 
     static @Nullable Delivery<?> current() {
         return CURRENT.get();
     }
 
-    void passTo(QueueListener<E> listener) throws Exception {
-        CURRENT.set(this);
+    /** Calls a listener. Only a {@link BatchListener} can be passed several deliveries. */
+    static <E> void pass(List<TrackingDelivery<E>> deliveries, QueueListener<E> listener) throws Exception {
         try {
-            listener.onDelivery(this);
+            if (listener instanceof BatchListener<E> batches) {
+                batches.onBatch(List.copyOf(deliveries));
+            } else {
+                CURRENT.set(deliveries.get(0));
+                listener.onDelivery(deliveries.get(0));
+            }
         } finally {
             CURRENT.set(null); // keeps the thread's map entry, which every element needs
-            listenerReturned();
+            deliveries.forEach(TrackingDelivery::listenerReturned);
         }
     }
 
@@ -72,12 +94,18 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         return step == Step.OPEN || (step == Step.NONE && reportedLost);
     }
 
+    /** Whether the listener has removed the element, or has returned so that the worker will. */
+    boolean isAcknowledged(boolean hasReturned) {
+        return acknowledged || (hasReturned && !settled && !isUnfinished());
+    }
+
     /** See {@link StepOutcomes#record}. */
     synchronized void recordStep(AtomicResult.@Nullable Status status) {
         step = status == AtomicResult.Status.DUPLICATE ? Step.DUPLICATE : Step.OPEN;
         refusal = status == AtomicResult.Status.FULL ? new CapacityReachedException() : null;
         if (status == AtomicResult.Status.DONE) {
             settled = true;
+            acknowledged = true;
         }
     }
 
@@ -173,7 +201,79 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public void ack() {
-        settle(delivery::ack);
+        requireNoAddedParts("ack");
+        settle(() -> {
+            var unused = acknowledge(List.of(), () -> {
+                delivery.ack();
+                return AtomicResult.DONE;
+            });
+        });
+        acknowledged = true;
+    }
+
+    /** Sends an acknowledgement of the listener, if possible together with the receive of the next element. */
+    private AtomicResult acknowledge(List<AtomicPart> parts, Supplier<AtomicResult> alone) {
+        if (early == null) {
+            return alone.get();
+        }
+        try {
+            PendingAck started =
+                    delivery instanceof WorkerDelivery own && early.isWanted(own) ? own.startAck(parts, true) : null;
+            if (started == null) {
+                return alone.get();
+            }
+            early.request();
+            return started.await();
+        } finally {
+            early.onAnswered();
+        }
+    }
+
+    @Override
+    public synchronized void addToAck(AtomicPart... parts) {
+        String obstacle = returned
+                ? "its listener has returned"
+                : settled ? "it is settled" : step != Step.NONE ? "it was used in another step" : null;
+        if (obstacle != null) {
+            throw new IllegalStateException("cannot add parts to the acknowledgement of " + this + ", because " + obstacle
+                    + "; call addToAck from the listener, in place of ack, ackWith and acking");
+        }
+        added = AddedParts.append(added, parts);
+    }
+
+    synchronized boolean hasAddedParts() {
+        return added != null;
+    }
+
+    /** Another acknowledgement would remove the element without those parts. */
+    private synchronized void requireNoAddedParts(String method) {
+        if (added != null) {
+            throw new IllegalStateException("cannot call " + method + " on " + this
+                    + " after addToAck; return from the listener instead, or pass all parts to ackWith");
+        }
+    }
+
+    /** Starts the step of the added parts. Waiting for it has the effects of {@link #ackWith} on this object. */
+    PendingAck startAddedParts(boolean withNext) {
+        PendingAck started = takeAddedParts().start(delivery, withNext);
+        return () -> {
+            AtomicResult result = step(started::await);
+            if (result.status() == AtomicResult.Status.LOCK_LOST) { // the listener cannot see this result
+                recordRefusal(new NotExecutedException("the lock of a part from holding() was no longer held when"
+                        + " the listener had returned; if the listener releases that lock, use ackWith instead of addToAck"));
+            }
+            return result;
+        };
+    }
+
+    private synchronized AddedParts takeAddedParts() {
+        AddedParts parts = Objects.requireNonNull(added);
+        added = null;
+        return parts;
+    }
+
+    private synchronized void recordRefusal(Throwable cause) {
+        refusal = cause;
     }
 
     @Override
@@ -188,9 +288,14 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public AtomicResult ackWith(AtomicPart... others) {
+        requireNoAddedParts("ackWith");
+        return step(() -> acknowledge(List.of(others), () -> delivery.ackWith(others)));
+    }
+
+    private AtomicResult step(Supplier<AtomicResult> call) {
         recordStep(null);
         try {
-            AtomicResult result = delivery.ackWith(others);
+            AtomicResult result = call.get();
             recordStep(result.status());
             return result;
         } catch (StaleDeliveryException e) {
@@ -214,6 +319,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public CompletableFuture<Void> ackAsync() {
+        requireNoAddedParts("ackAsync");
         settled = true;
         return delivery.ackAsync();
     }
@@ -231,6 +337,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public synchronized AtomicPart acking() {
+        requireNoAddedParts("acking");
         if (step == Step.NONE) {
             step = Step.OPEN;
         }

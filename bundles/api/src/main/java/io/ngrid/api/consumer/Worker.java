@@ -1,48 +1,45 @@
 package io.ngrid.api.consumer;
 
-import io.ngrid.api.ConsumerSettings;
-import io.ngrid.api.Delivery;
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.QueueListener;
-import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
-import java.time.Duration;
+import io.ngrid.api.consumer.Redeliveries.Failure;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop of a worker thread: passes one element at a time to the listener and settles it according to the outcome.
+ * The loop of a worker thread: passes one element or batch at a time to the listener, and settles it according to the outcome.
  * An element can wait long for its turn, so its {@link Standing} is checked immediately before the call.
  *
  * <p>A worker does not spend a round trip on an acknowledgement alone. With prefetch, it leaves the waiting to the
  * {@link Acknowledger}. Without, it receives its next element together with the acknowledgement, and starts that
- * element when both have completed. With automatic prefetch, it chooses between the two for each element.
+ * element when both have completed. With automatic prefetch, it chooses between the two for each call.
  */
 record Worker<E>(
-        ConsumerSettings settings,
-        PrefetchBuffer<HeldDelivery<E>> buffer,
+        PrefetchBuffer<HeldBatch<E>> buffer,
         LeaseKeeper<E> leases,
-        QueueOrder order,
-        DeliverySettler settler,
-        Acknowledger<E> acknowledger,
         Receiver<E> receiver,
-        FailureLog failures,
-        UncountedReturns returns,
-        Refusals refusals,
+        Acknowledgements<E> acknowledgements,
+        Acknowledger<E> acknowledger,
+        Redeliveries<E> redeliveries,
+        FailureLog batchFailures,
         QueueListener<E> listener) {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
     void run(ConsumerThread thread) {
+        EarlyReceive<E> early = new EarlyReceive<>(buffer, leases);
         while (!thread.isRetired()) {
-            HeldDelivery<E> next = next();
+            HeldBatch<E> next = next(early);
             if (next == null) {
                 return;
             }
             thread.setBusy(true);
             try {
                 while (next != null) {
-                    next = process(thread, next);
+                    next = process(thread, next, early);
+                    redeliveries.refusals().pauseIfRequested();
                 }
             } finally {
                 thread.setBusy(false);
@@ -50,192 +47,182 @@ record Worker<E>(
         }
     }
 
-    private @Nullable HeldDelivery<E> next() {
+    private @Nullable HeldBatch<E> next(EarlyReceive<E> early) {
         while (true) {
             try {
-                return buffer.take();
+                return buffer.take(early.takeRequest());
             } catch (InterruptedException e) {
                 // left over from the previous element; only a closed buffer ends the loop
             }
         }
     }
 
-    /** Returns the element that was received together with the acknowledgement, if any. */
-    private @Nullable HeldDelivery<E> process(ConsumerThread thread, HeldDelivery<E> held) {
-        boolean handedOver = false;
-        long start = System.nanoTime();
+    /** Returns the batch that was received together with the acknowledgements, if any. */
+    private @Nullable HeldBatch<E> process(ConsumerThread thread, HeldBatch<E> batch, EarlyReceive<E> early) {
+        List<HeldDelivery<E>> owned = batch.elements();
         try {
-            if (!handle(thread, held, start)) {
-                if (held.hasEnded()) { // a skipped element says nothing about the listener's speed
-                    buffer.finished(start);
-                }
+            long start = System.nanoTime();
+            List<TrackingDelivery<E>> started = begin(thread, batch, early, start);
+            if (started.isEmpty()) { // a skipped element says nothing about the listener's speed
                 return null;
             }
-            if (!(held.delivery() instanceof WorkerDelivery delivery)) {
-                settler.acknowledge(held, held.delivery()::ack);
+            Outcome outcome = call(thread, started);
+            if (started.size() > 1 && !outcome.hasReturned()) {
+                owned = repeatAlone(batch, started, outcome.failure());
+                return null;
+            }
+            early.onCallEnded(started.get(0).isAcknowledged(outcome.hasReturned()));
+            List<TrackingDelivery<E>> finished = returnUnfinished(thread, started, outcome);
+            if (finished.isEmpty()) {
+                buffer.finished(start);
+                return null;
+            }
+            boolean receive = receivesNext(batch, early, start);
+            Runnable acknowledged = acknowledgements.start(finished, receive);
+            if (!(batch.last().delivery() instanceof WorkerDelivery)) {
                 buffer.finished(start); // includes the acknowledgement, because no prefetch saves this wait
+            } else if (!receive && acknowledger.offer(batch, acknowledged)) {
+                owned = List.of();
                 return null;
             }
-            buffer.finished(start);
-            // On an empty queue, a receive behind an acknowledgement would cost a log entry and gain nothing.
-            boolean receive = buffer.mayBypass() && !leases.hasUnconfirmedReleases() && delivery.hasBacklog();
-            PendingAck ack = delivery.startAck(receive);
-            if (ack == null) {
-                return awaitAck(held, held.delivery()::ack, null);
-            }
-            handedOver = !receive && acknowledger.offer(held, ack);
-            return handedOver ? null : awaitAck(held, ack, receive ? receiver.receiveReady(thread) : null);
+            return await(thread, acknowledged, receive);
         } finally {
-            if (!handedOver) {
-                leases.remove(held);
-            }
+            leases.removeAll(owned);
         }
     }
 
-    private @Nullable HeldDelivery<E> awaitAck(HeldDelivery<E> held, PendingAck ack, @Nullable HeldDelivery<E> next) {
+    private boolean receivesNext(HeldBatch<E> batch, EarlyReceive<E> early, long start) {
+        if (!(batch.last().delivery() instanceof WorkerDelivery delivery)) {
+            return false;
+        }
+        buffer.finished(start);
+        // On an empty queue, a receive behind an acknowledgement would cost a log entry and gain nothing.
+        return !early.isRequested() && buffer.mayBypass() && !leases.hasUnconfirmedReleases() && delivery.hasBacklog();
+    }
+
+    private @Nullable HeldBatch<E> await(ConsumerThread thread, Runnable acknowledged, boolean receive) {
+        Receiver.OpenBatch<E> next = receive ? receiver.receiveReady(thread) : null;
         try {
-            settler.acknowledge(held, ack);
-            return next;
-        } catch (Error e) { // ends this thread, and no other worker knows of the next element
-            leases.release(next == null ? List.of() : List.of(next));
+            acknowledged.run();
+            return next == null ? null : receiver.complete(thread, next);
+        } catch (Error e) { // ends this thread, and no other worker knows of the next elements
+            leases.release(next == null ? List.of() : next.elements());
             throw e;
         }
     }
 
-    /** Calls the listener. Returns true if the element must be acknowledged, and settles it in all other cases. */
-    private boolean handle(ConsumerThread thread, HeldDelivery<E> held, long now) {
-        thread.enter(held, now); // first, so that close() can interrupt any call that it cannot prevent
-        Standing standing = WorkerDelivery.standingOf(held.delivery());
-        if (standing != Standing.HELD || !held.begin(now)) {
+    /** Enters the call and claims the elements that may start. If there is none, the thread has left the call again. */
+    private List<TrackingDelivery<E>> begin(
+            ConsumerThread thread, HeldBatch<E> batch, EarlyReceive<E> early, long now) {
+        List<HeldDelivery<E>> startable = startable(batch.elements());
+        List<TrackingDelivery<E>> started = new ArrayList<>(startable.size());
+        thread.enter(batch, now); // first, so that close() can interrupt any call that it cannot prevent
+        for (HeldDelivery<E> held : startable) {
+            if (!held.begin(now)) {
+                break; // another thread is releasing the elements, and later ones must not overtake this one
+            }
+            started.add(new TrackingDelivery<>(held, listener instanceof BatchListener ? null : early));
+        }
+        if (started.isEmpty()) {
             thread.exit();
-            withhold(held, standing);
-            return false;
+        } else {
+            buffer.resetBackoff();
         }
-        buffer.resetBackoff();
-        if (held.delivery() instanceof WorkerDelivery own) {
-            own.handlingStarted(now);
+        if (started.size() < startable.size()) {
+            leases.release(startable);
         }
-        TrackingDelivery<E> tracking = new TrackingDelivery<>(held.delivery());
+        return started;
+    }
+
+    /** Gives up the elements that must not start. Releases have no delay, which would let later elements overtake. */
+    private List<HeldDelivery<E>> startable(List<HeldDelivery<E>> elements) {
+        List<HeldDelivery<E>> startable = new ArrayList<>(elements.size());
+        for (int i = 0; i < elements.size(); i++) {
+            HeldDelivery<E> held = elements.get(i);
+            Standing standing = WorkerDelivery.standingOf(held.delivery());
+            switch (standing) {
+                case HELD -> startable.add(held);
+                case REMOVED -> {}
+                case EXPIRED -> leases.release(List.of(held)); // the cluster then expires it
+                case PAUSED, LEASE_ENDED -> {
+                    withhold(elements.subList(i, elements.size()), standing);
+                    return startable;
+                }
+            }
+        }
+        return startable;
+    }
+
+    private void withhold(List<HeldDelivery<E>> rest, Standing standing) {
+        List<HeldDelivery<E>> waiting = new ArrayList<>(rest);
+        waiting.addAll(HeldBatch.elementsOf(buffer.drainAndBackOff()));
+        int released = leases.release(waiting);
+        if (standing == Standing.LEASE_ENDED && released > 0) {
+            LOG.warn(
+                    "queue={} {} released={}: the lease ended before the element could start; if the node was"
+                            + " neither paused nor disconnected, raise the lease or lower the prefetch",
+                    receiver.queue().name(),
+                    rest.get(0),
+                    released);
+        }
+    }
+
+    /** How a call of the listener has ended. */
+    private record Outcome(ConsumerThread.Abort abort, @Nullable Failure failure) {
+        /** After an interrupt, a normal return does not imply that the work was completed. */
+        boolean hasReturned() {
+            return abort == ConsumerThread.Abort.NONE && failure == null;
+        }
+    }
+
+    private Outcome call(ConsumerThread thread, List<TrackingDelivery<E>> started) {
         Failure failure = null;
-        TraceHook.Span span = Tracing.process(receiver.queue(), tracking);
+        TraceHook.Span span = Tracing.process(receiver.queue(), started);
         try {
-            tracking.passTo(listener);
+            TrackingDelivery.pass(started, listener);
         } catch (Throwable e) { // including Errors: retry the element and keep the thread
             span.fail(e);
             failure = Failure.of(e);
         }
         ConsumerThread.Abort abort = thread.exit();
-        held.end();
+        started.forEach(tracking -> tracking.held().end());
         span.end(abort.errorCode()); // after the timed call, so that a slow exporter cannot fail the attempt
-        // After an interrupt, a normal return does not imply that the work was completed.
-        switch (abort) {
+        return new Outcome(abort, failure);
+    }
+
+    /** Returns the elements that must be acknowledged, and settles the others. */
+    private List<TrackingDelivery<E>> returnUnfinished(
+            ConsumerThread thread, List<TrackingDelivery<E>> started, Outcome outcome) {
+        switch (outcome.abort()) {
             case NONE -> {
-                return settleUnlessDone(held, tracking, failure);
+                started.removeIf(tracking -> !redeliveries.returnUnlessDone(tracking, outcome.failure()));
+                return started;
             }
-            case TIMEOUT -> retry(held, tracking, pause(held), timeoutReason(held), timeoutTrace(thread));
-            case CLOSE -> returnToQueue(held, tracking, held.delivery()::release);
+            case TIMEOUT -> redeliveries.timedOut(started.get(0), thread);
+            case CLOSE -> redeliveries.interruptedByClose(started.get(0));
         }
-        return false;
+        return List.of();
     }
 
-    /** Gives up an element that must not start. Releases have no delay, which would let later elements overtake. */
-    private void withhold(HeldDelivery<E> held, Standing standing) {
-        switch (standing) {
-            case HELD, REMOVED -> {} // already released by another thread, or nothing to release
-            case EXPIRED -> leases.release(List.of(held)); // the cluster then expires it
-            case PAUSED, LEASE_ENDED -> {
-                List<HeldDelivery<E>> waiting = buffer.drainAndBackOff();
-                waiting.add(0, held);
-                int released = leases.release(waiting);
-                if (standing == Standing.LEASE_ENDED && released > 0) {
-                    LOG.warn(
-                            "queue={} {} released={}: the lease ended before the element could start; if the node was"
-                                    + " neither paused nor disconnected, raise the lease or lower the prefetch",
-                            receiver.queue().name(),
-                            held,
-                            released);
-                }
-            }
+    /**
+     * Passes the unsettled elements of a failed batch back to the buffer, one per call, because the failure does not show which of them
+     * has caused it. Returns the other elements.
+     */
+    private List<HeldDelivery<E>> repeatAlone(
+            HeldBatch<E> batch, List<TrackingDelivery<E>> started, @Nullable Failure failure) {
+        if (failure != null) {
+            batchFailures.batchFailed(batch, failure.reason(), System.nanoTime());
         }
-    }
-
-    private boolean settleUnlessDone(HeldDelivery<E> held, TrackingDelivery<E> tracking, @Nullable Failure failure) {
-        Delivery<E> delivery = held.delivery();
-        Throwable refusal = failure == null || failure.refusal() == null ? tracking.refusal() : failure.refusal();
-        boolean unfinished = failure != null || tracking.isUnfinished();
-        if (refusal != null && unfinished && !tracking.isSettled()) {
-            int count = returns.add(delivery.id());
-            long pauseMillis = refusals.refused(refusal, count);
-            release(held, tracking, count);
-            refusals.pause(pauseMillis);
-        } else if (failure != null) {
-            Duration pause = pause(held);
-            boolean logged = failures.failed(held, pause, failure.reason(), System.nanoTime());
-            String reason = failure.reason().text(logged ? traceNote(held) : "");
-            retry(held, tracking, pause, reason, failure.reason().stackTrace());
-        } else if (unfinished && !tracking.isSettled()) {
-            release(held, tracking, returns.add(delivery.id()));
-        } else {
-            refusals.succeeded();
-            return !tracking.isSettled();
+        List<HeldDelivery<E>> unsettled = started.stream()
+                .filter(tracking -> !tracking.isSettled())
+                .map(TrackingDelivery::held)
+                .toList();
+        unsettled.forEach(HeldDelivery::waitAgain);
+        List<HeldDelivery<E>> others =
+                batch.elements().stream().filter(held -> !held.isWaiting()).toList();
+        if (!buffer.addRepeated(HeldBatch.split(unsettled, 1))) {
+            leases.release(unsettled);
         }
-        return false;
-    }
-
-    /** The supervisor has logged where the listener was when it interrupted it. */
-    private static String timeoutReason(HeldDelivery<?> held) {
-        String note = traceNote(held);
-        return "its listener exceeded handling.max" + (note.isEmpty() ? "" : " [" + note + "]");
-    }
-
-    private static StackTraceText timeoutTrace(ConsumerThread thread) {
-        return StackTraceText.of("The listener exceeded handling.max, and was interrupted", thread.abortedAt());
-    }
-
-    private static String traceNote(HeldDelivery<?> held) {
-        String node = held.delivery() instanceof WorkerDelivery own ? own.node() : "";
-        return node.isEmpty() ? "" : FailureReason.traceOn(node);
-    }
-
-    private void release(HeldDelivery<E> held, TrackingDelivery<E> tracking, int count) {
-        Duration pause = RetryDelays.afterReturn(count, ThreadLocalRandom.current());
-        returnToQueue(held, tracking, () -> held.delivery().release(pause)); // a no-op if a step was applied after all
-    }
-
-    private Duration pause(HeldDelivery<?> held) {
-        return RetryDelays.afterAttempt(settings, held.delivery().attempt(), ThreadLocalRandom.current());
-    }
-
-    private void retry(
-            HeldDelivery<E> held, TrackingDelivery<E> tracking, Duration pause, String reason, StackTraceText trace) {
-        returnToQueue(held, tracking, () -> {
-            if (held.delivery() instanceof WorkerDelivery own) {
-                own.fail(pause, reason, trace);
-            } else {
-                held.delivery().nack(pause, reason);
-            }
-        });
-    }
-
-    private void returnToQueue(HeldDelivery<E> held, TrackingDelivery<E> tracking, Runnable call) {
-        if (tracking.isSettled()) {
-            return;
-        }
-        if (!buffer.isEmpty() && order.isStrictNow()) { // prefetched before the queue became strict
-            leases.release(buffer.drain());
-        }
-        settler.giveBack(held, call);
-    }
-
-    /** An exception thrown by a listener. Describing it runs application code, which can itself fail or hang. */
-    private record Failure(FailureReason reason, @Nullable Throwable refusal) {
-        static Failure of(Throwable thrown) {
-            FailureReason reason = FailureReason.of(thrown);
-            try {
-                return new Failure(reason, Refusals.find(thrown));
-            } catch (Throwable e) {
-                return new Failure(reason, null);
-            }
-        }
+        return others;
     }
 }

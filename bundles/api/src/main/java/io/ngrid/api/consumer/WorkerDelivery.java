@@ -1,5 +1,8 @@
 package io.ngrid.api.consumer;
 
+import java.util.List;
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Delivery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -10,8 +13,12 @@ public interface WorkerDelivery {
     /** An acknowledgement in flight. */
     @FunctionalInterface
     interface PendingAck {
-        /** Waits for the outcome, and returns or throws as {@link Delivery#ack} does. Any thread. */
-        void await();
+        /**
+         * Waits for the outcome, once and on any thread.
+         *
+         * @return the result of {@link Delivery#ackWith}, whose exceptions also apply
+         */
+        AtomicResult await();
     }
 
     /**
@@ -78,6 +85,26 @@ public interface WorkerDelivery {
     boolean hasBacklog();
 
     /**
+     * Like {@link #hasBacklog}, for a receive whose element waits while the listener continues.
+     *
+     * @return {@code false} also if the queue has limits or priorities, which that element would circumvent
+     * @since 1.12
+     */
+    default boolean allowsEarlyReceive() {
+        return hasBacklog();
+    }
+
+    /**
+     * Looks up, without asking the cluster, whether this element may be crashing its consumers [Q10].
+     *
+     * @return {@code true} if it must not share a batch with others
+     * @since 1.12
+     */
+    default boolean isDeliveredAlone() {
+        return false;
+    }
+
+    /**
      * Looks up the limit on the deliveries of the queue, without asking the cluster.
      *
      * @return the limit that the local replica shows
@@ -91,11 +118,12 @@ public interface WorkerDelivery {
      * Starts the acknowledgement. It takes effect before later calls of the current thread. Unlike
      * {@link Delivery#ackAsync}, it does not depend on the threads that run the application's callbacks.
      *
-     * @param beforeReceive whether the current thread receives next, so that both calls should share a message
-     * @return null if nothing was started, in which case the caller must use {@link Delivery#ack}
+     * @param parts the other parts of its step, if any
+     * @param withNext whether another call follows immediately, so that both should share a message
+     * @return null if nothing was started, in which case the caller must use {@link Delivery#ack} or {@link Delivery#ackWith}
      */
     @Nullable
-    PendingAck startAck(boolean beforeReceive);
+    PendingAck startAck(List<AtomicPart> parts, boolean withNext);
 
     /**
      * Starts an automatic extension. It overtakes other writes, never blocks, and completes on a thread that runs no application code.

@@ -241,21 +241,35 @@ public final class FakeQueue {
         }
 
         @Override
-        public PendingAck startAck(boolean beforeReceive) {
-            CompletableFuture<CompletableFuture<Void>> outcome = new CompletableFuture<>();
+        public PendingAck startAck(List<AtomicPart> parts, boolean withNext) {
+            CompletableFuture<AtomicResult> outcome = new CompletableFuture<>();
             synchronized (FakeQueue.this) {
-                acksInFlight.add(() -> outcome.complete(ackAsync()));
+                acksInFlight.add(() -> {
+                    try {
+                        outcome.complete(apply(parts));
+                    } catch (RuntimeException e) {
+                        outcome.completeExceptionally(e);
+                    }
+                });
                 if (!delayingAcks) {
                     completeAcks();
                 }
             }
             return () -> {
                 try {
-                    outcome.join().join();
+                    return outcome.join();
                 } catch (CompletionException e) {
                     throw (RuntimeException) Objects.requireNonNull(e.getCause());
                 }
             };
+        }
+
+        private AtomicResult apply(List<AtomicPart> parts) {
+            if (parts.isEmpty()) {
+                ack();
+                return AtomicResult.DONE;
+            }
+            return ackWith(parts.toArray(AtomicPart[]::new));
         }
 
         @Override
@@ -343,7 +357,17 @@ public final class FakeQueue {
                 if (conflicting) {
                     return new AtomicResult(AtomicResult.Status.CHANGED, 0);
                 }
-                ack();
+                List<FakeDelivery> acked = new ArrayList<>(List.of(this));
+                for (AtomicPart part : others) {
+                    if (part instanceof AtomicPart.Ack other) {
+                        FakeDelivery delivery = leased.get(other.delivery().sequence());
+                        if (delivery == null || !delivery.id().equals(other.delivery())) {
+                            throw new StaleDeliveryException("another delivery is not valid any more");
+                        }
+                        acked.add(delivery);
+                    }
+                }
+                acked.forEach(FakeDelivery::ack);
                 return AtomicResult.DONE;
             }
         }

@@ -20,11 +20,12 @@ class ReceiverTest {
 
     private final FakeQueue orders = new FakeQueue();
     private final AutoPrefetch auto = new AutoPrefetch(1, 1000, 0);
-    private final PrefetchBuffer<HeldDelivery<String>> buffer = new PrefetchBuffer<>(1000, auto, 1000);
+    private final PrefetchBuffer<HeldBatch<String>> buffer = new PrefetchBuffer<>(1000, auto, 1000);
     private final LeaseKeeper<String> leases = new LeaseKeeper<>("orders", AUTO);
     private final Receiver<String> receiver = new Receiver<>(
             orders.queue(),
             AUTO,
+            new BatchLimits(1, 0),
             buffer,
             leases,
             new QueueOrder(orders.queue()),
@@ -53,7 +54,7 @@ class ReceiverTest {
     }
 
     private String next() throws InterruptedException {
-        return Objects.requireNonNull(buffer.take()).delivery().element();
+        return Objects.requireNonNull(buffer.take(false)).last().delivery().element();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ngrid.spring;
 
+import io.ngrid.api.consumer.BatchLimits;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
@@ -73,6 +74,7 @@ final class Jobs {
         ListenerSettings settings = section.read(values -> ListenerSettings.of(values, section.toString()));
         QueueListener<?> bean = bean(section, QueueListener.class);
         requireSynchronous(section, AopProxyUtils.ultimateTargetClass(bean));
+        var unused = BatchLimits.of(settings.consumer(), bean); // the worker starts only later
         QueueListener<Object> listener = advised(bean);
         ListenerSettings.Topic wanted = settings.topic();
         if (wanted == null) {
@@ -89,8 +91,7 @@ final class Jobs {
     private static void requireSynchronous(Section section, Class<?> listener) {
         boolean async = AnnotatedElementUtils.hasAnnotation(listener, Async.class)
                 || Stream.of(listener.getMethods())
-                        .filter(method -> method.getName().equals("onElement")
-                                || method.getName().equals("onDelivery"))
+                        .filter(method -> Set.of("onElement", "onDelivery", "onBatch").contains(method.getName()))
                         .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, Async.class));
         if (async) {
             throw new ConfigurationException(

@@ -1,6 +1,6 @@
 package io.ngrid.testing;
 
-import io.ngrid.api.Delivery;
+import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
@@ -125,7 +125,7 @@ final class Incarnation {
      * @param betweenSteps throws to end the advance early
      */
     void advance(long nanos, Duration timeout, Runnable betweenSteps) {
-        boolean drains = Delivery.current().isEmpty(); // a handler would wait for itself
+        boolean drains = !Consumption.isInListener(); // a handler would wait for itself
         try {
             if (drains) {
                 internals.workers().drain();

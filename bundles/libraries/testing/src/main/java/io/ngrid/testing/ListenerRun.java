@@ -1,5 +1,7 @@
 package io.ngrid.testing;
 
+import io.ngrid.api.consumer.BatchLimits;
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryListener;
@@ -29,7 +31,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a listener in a real worker until its queue is idle or empty. Used once. */
-final class ListenerRun<E> implements DeliveryListener<E> {
+final class ListenerRun<E> {
     /** Ends a run whose retries never would, long before its timeout. */
     static final int MAX_DELIVERIES = 1_000;
 
@@ -65,26 +67,37 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         this.node = node;
         this.queue = queue;
         // Handlers are still running at the end only if the run has failed.
-        this.settings = settings.withShutdownGrace(Duration.ZERO);
+        ConsumerSettings ungraceful = settings.withShutdownGrace(Duration.ZERO);
         this.listener = (QueueListener<E>) Objects.requireNonNull(listener, "listener");
+        int batchMax = BatchLimits.of(settings, listener).max();
+        // Time does not move during a run, so a batch that waited would only delay the test.
+        this.settings = listener instanceof BatchListener ? ungraceful.withBatch(batchMax, Duration.ZERO) : ungraceful;
         this.timeout = timeout;
     }
 
-    @Override
-    public void onDelivery(Delivery<E> delivery) throws Exception {
+    private QueueListener<E> observed() {
+        if (listener instanceof BatchListener<E> batches) {
+            return (BatchListener<E>) batch -> observe(batch, batches);
+        }
+        return (DeliveryListener<E>) delivery -> observe(List.of(delivery), one -> listener.onDelivery(delivery));
+    }
+
+    private void observe(List<Delivery<E>> batch, BatchListener<E> call) throws Exception {
         running.add(Thread.currentThread());
         calls.incrementAndGet();
         try {
-            if (deliveries.merge(delivery.sequence(), 1, Integer::sum) > MAX_DELIVERIES) {
-                throw error(
-                        "has delivered element " + delivery.sequence() + " " + MAX_DELIVERIES
-                                + " times; either max.deliveries is 0, or the attempts do not count, as when the listener's target is full");
+            for (Delivery<E> delivery : batch) {
+                if (deliveries.merge(delivery.sequence(), 1, Integer::sum) > MAX_DELIVERIES) {
+                    throw error(
+                            "has delivered element " + delivery.sequence() + " " + MAX_DELIVERIES
+                                    + " times; either max.deliveries is 0, or the attempts do not count, as when the listener's target is full");
+                }
             }
             Thread.currentThread().setContextClassLoader(listener.getClass().getClassLoader());
-            listener.onDelivery(delivery);
+            call.onBatch(batch);
         } catch (Exception | Error e) {
             lastException = e;
-            failingSchedule = delivery.headers().getOrDefault(Schedule.NAME_HEADER, failingSchedule);
+            failingSchedule = batch.get(0).headers().getOrDefault(Schedule.NAME_HEADER, failingSchedule);
             // The worker would treat a failed assertion as a failed attempt, and the test would pass.
             failure.compareAndSet(null, assertionIn(e));
             throw e;
@@ -112,7 +125,7 @@ final class ListenerRun<E> implements DeliveryListener<E> {
         var unused = queue.size(); // creates the queue, or reports why it cannot be opened
         long earlierReceipts = queueIn(node.sync()).totals().receipts();
         long earlierProbes = failedDecodeProbes();
-        try (QueueConsumer consumer = queue.consume(settings, this)) {
+        try (QueueConsumer consumer = queue.consume(settings, observed())) {
             boolean idle;
             do {
                 LockSupport.parkNanos(CHECK_NANOS);

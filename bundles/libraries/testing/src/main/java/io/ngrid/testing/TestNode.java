@@ -1,9 +1,9 @@
 package io.ngrid.testing;
 
+import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
-import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -282,6 +282,7 @@ public final class TestNode implements AutoCloseable {
     /**
      * Runs a worker until the queue has nothing to deliver and all handlers have returned. Time does not move, so delayed
      * elements and retries stay in the queue. An exception of the listener is a failed attempt, as in production.
+     * A batch does not wait for further elements.
      *
      * @throws AssertionError if the listener throws one, if an element needs more than 1,000 deliveries, if the worker
      *     pauses because it can decode nothing, or after the {@linkplain #setRunTimeout timeout}
@@ -329,7 +330,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static void requireOutsideListener(String method) {
-        if (Delivery.current().isPresent()) { // an exception would only count as a failed attempt
+        if (Consumption.isInListener()) { // an exception would only count as a failed attempt
             throw new AssertionError("a listener cannot call " + method
                     + "; to simulate a crash, receive the element in the test, and restart without settling it");
         }

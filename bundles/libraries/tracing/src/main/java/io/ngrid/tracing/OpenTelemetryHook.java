@@ -54,6 +54,13 @@ final class OpenTelemetryHook implements TraceHook {
         return OpenSpan.startAsCurrent(linked(span, List.of(headers)), producer);
     }
 
+    /** A batch has no single parent, so it begins a trace that links to those of its elements. */
+    @Override
+    public Span process(String queue, List<Map<String, String>> elements) {
+        SpanBuilder span = builder("process", queue, SpanKind.CONSUMER).setNoParent();
+        return OpenSpan.startAsCurrent(linked(span, elements), Context.root());
+    }
+
     @Override
     @SuppressWarnings("MustBeClosedChecker") // The caller closes the scope.
     public Supplier<Runnable> capture() {

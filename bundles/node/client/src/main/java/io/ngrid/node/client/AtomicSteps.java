@@ -58,31 +58,38 @@ public final class AtomicSteps {
      * @param id makes the step idempotent; may be null
      */
     public AtomicResult run(@Nullable OperationId id, List<? extends AtomicPart> parts) {
-        SplitParts split = prepare(parts);
+        return start(id, parts, false).get();
+    }
+
+    /**
+     * Sends a step like {@link #run}.
+     *
+     * @param withNext see {@link GridClient#writeWithNext}
+     * @return blocks for the result, once and on any thread
+     */
+    public Supplier<AtomicResult> start(@Nullable OperationId id, List<? extends AtomicPart> parts, boolean withNext) {
+        SplitParts prepared = prepare(parts);
         ProvisionalParts provisional = new ProvisionalParts(parts, client, timeoutNanos);
-        if (!provisional.isEmpty()) {
-            split = split(provisional.resolve());
-        }
+        SplitParts split = provisional.isEmpty() ? prepared : split(provisional.resolve());
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
-        AtomicResult result;
-        try {
-            result = split.result(Failures.expect(Result.Step.class, write(action, split.names)));
-        } catch (RuntimeException e) {
-            StepOutcomes.failed(parts, e);
-            throw e;
-        }
-        // DONE for an ID can be the stored result of another step [Q18], so the worker must still return its element.
-        StepOutcomes.record(parts, id != null && result.isDone() ? null : result.status());
-        return result;
-    }
-
-    private GridClient.WriteResult write(Action action, List<String> names) {
+        Function<Action, Supplier<GridClient.WriteResult>> write =
+                step -> ClusterCalls.startWrite(client, step, split.names, timeoutNanos, withNext);
         SendTrace trace = startTrace(action);
-        return trace == null
-                ? ClusterCalls.write(client, action, names, timeoutNanos)
-                : trace.run(action, step -> ClusterCalls.write(client, step, names, timeoutNanos));
+        Supplier<GridClient.WriteResult> response = trace == null ? write.apply(action) : trace.start(action, write);
+        return () -> {
+            AtomicResult result;
+            try {
+                result = split.result(Failures.expect(Result.Step.class, response.get()));
+            } catch (RuntimeException e) {
+                StepOutcomes.failed(parts, e);
+                throw e;
+            }
+            // DONE for an ID can be the stored result of another step [Q18], so the worker must still return its element.
+            StepOutcomes.record(parts, id != null && result.isDone() ? null : result.status());
+            return result;
+        };
     }
 
     private @Nullable SendTrace startTrace(Action action) {

@@ -361,28 +361,21 @@ public final class ClusterCalls {
 
     /** A blocking write that does not create its queue or map first. */
     public static WriteResult write(GridClient client, Action action, long nanos) {
-        return write(client, action, List.of(), nanos);
-    }
-
-    /** Like {@link #write(GridClient, Action, long)}, but it also follows the waiting operations of other threads on some queues and maps. */
-    static WriteResult write(GridClient client, Action action, List<String> names, long nanos) {
-        checkNotCallbackThread(client);
-        Operation<WriteResult, WriteResult> operation =
-                blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining));
-        client.order().send(client, operation, names, List.of(), null);
-        return awaitUninterruptibly(operation, nanos);
+        return startWrite(client, action, List.of(), nanos, false).get();
     }
 
     /**
      * Sends a write that does not create its queue or map first.
      *
+     * @param names it also follows the waiting operations of other threads on these queues and maps
      * @param withNext see {@link GridClient#writeWithNext}
      * @return blocks for the result like {@link #write}, on any thread
      */
-    public static Supplier<WriteResult> startWrite(GridClient client, Action action, long nanos, boolean withNext) {
+    public static Supplier<WriteResult> startWrite(GridClient client, Action action, List<String> names, long nanos, boolean withNext) {
+        checkNotCallbackThread(client);
         Operation<WriteResult, WriteResult> operation =
                 blocking(client, action.bytes(), nanos, sender(client, action, withNext));
-        client.order().send(client, operation);
+        client.order().send(client, operation, names, List.of(), null);
         return () -> awaitUninterruptibly(operation, nanos);
     }
 

@@ -54,8 +54,23 @@ public final class SendTrace {
 
     /** Writes the action with the headers, and ends the spans. */
     public <X extends Exception> WriteResult run(Action action, Write<X> write) throws X {
+        return ending(action, plain -> write.apply(addTo(plain)));
+    }
+
+    /** Starts a write with the headers. The result blocks for its response, and ends the spans. */
+    Supplier<WriteResult> start(Action action, Function<Action, Supplier<WriteResult>> write) {
         try {
-            WriteResult response = write.apply(addTo(action));
+            Supplier<WriteResult> response = write.apply(addTo(action));
+            return () -> ending(action, sent -> response.get());
+        } catch (RuntimeException | Error e) {
+            end(e, null);
+            throw e;
+        }
+    }
+
+    private <X extends Exception> WriteResult ending(Action action, Write<X> write) throws X {
+        try {
+            WriteResult response = write.apply(action);
             end(null, errorOf(response.result()));
             return response;
         } catch (Throwable e) {

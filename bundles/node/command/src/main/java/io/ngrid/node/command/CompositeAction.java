@@ -86,6 +86,11 @@ public sealed interface CompositeAction extends Action {
             return step instanceof RecordMark || step instanceof CheckCodec;
         }
 
+        /** Whether it stands for several acknowledgements, and so adds no data. */
+        public boolean onlyAcknowledges() {
+            return conditions.isEmpty() && steps.stream().allMatch(DeliveryAction.Ack.class::isInstance);
+        }
+
         /** A guard shows that the cluster has the feature level for this. Two puts in one entry would share a version. */
         @Override
         public boolean isBatchable() {

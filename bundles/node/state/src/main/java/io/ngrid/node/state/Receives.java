@@ -153,8 +153,7 @@ final class Receives {
         if (before != null && before.lastError().isSuspect()) { // [Q45]
             return true;
         }
-        int limit = queue.maxDeliveries();
-        return limit > 0 && before != null && before.attempts() > 0 && 2L * before.attempts() >= limit;
+        return before != null && queue.deliversAloneAfter(before.attempts());
     }
 
     private Result result(QueueState queue, QueueState after) {

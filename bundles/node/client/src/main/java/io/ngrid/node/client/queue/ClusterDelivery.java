@@ -179,11 +179,32 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     @Override
-    public PendingAck startAck(boolean beforeReceive) {
+    public PendingAck startAck(List<AtomicPart> others, boolean withNext) {
+        if (!others.isEmpty()) {
+            return startStep(others, withNext);
+        }
         handling.end(System.nanoTime(), true);
         Supplier<GridClient.WriteResult> response = ClusterCalls.startWrite(
-                client, new DeliveryAction.Ack(id), timeoutNanos, beforeReceive || freesElement());
-        return () -> requireValid(settled(response.get()));
+                client, new DeliveryAction.Ack(id), List.of(), timeoutNanos, withNext || freesElement());
+        return () -> {
+            requireValid(settled(response.get()));
+            return AtomicResult.DONE;
+        };
+    }
+
+    private PendingAck startStep(List<AtomicPart> others, boolean withNext) {
+        List<AtomicPart> parts = new ArrayList<>(others.size() + 1);
+        parts.add(acking());
+        parts.addAll(others);
+        Supplier<AtomicResult> step = new AtomicSteps(client, timeoutNanos).start(null, parts, withNext);
+        return () -> {
+            AtomicResult result = step.get();
+            if (!result.isDone()) {
+                return new AtomicResult(result.status(), result.part() - 1);
+            }
+            lease.end();
+            return result;
+        };
     }
 
     /** The next receive of its consumer may then be only moments away. */
@@ -194,12 +215,29 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public LimitedPrefetch.Limit queueLimit() {
-        GridState state = client.state();
-        QueueState queue = state == null ? null : state.queue(id.queue());
+        QueueState queue = replica();
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return LimitedPrefetch.Limit.NONE;
         }
         return DeliveryLimits.rate(queue) == null ? LimitedPrefetch.Limit.IN_FLIGHT : LimitedPrefetch.Limit.RATE;
+    }
+
+    /** The queue as this node has applied it. */
+    private @Nullable QueueState replica() {
+        GridState state = client.state();
+        return state == null ? null : state.queue(id.queue());
+    }
+
+    @Override
+    public boolean allowsEarlyReceive() {
+        QueueState queue = replica();
+        return queue != null && !DeliveryLimits.applyTo(queue) && !queue.usesPriorities() && hasBacklog();
+    }
+
+    @Override
+    public boolean isDeliveredAlone() {
+        QueueState queue = replica();
+        return queue != null && queue.deliversAloneAfter(attempt - 1);
     }
 
     @Override
@@ -266,8 +304,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     private boolean isLastAttemptInTemporaryQueue() {
-        GridState state = client.state();
-        QueueState queue = state == null ? null : state.queue(id.queue());
+        QueueState queue = replica();
         return queue != null && queue.isTemporary() && queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries();
     }
 
@@ -336,15 +373,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public AtomicResult ackWith(AtomicPart... others) {
-        List<AtomicPart> parts = new ArrayList<>(others.length + 1);
-        parts.add(acking());
-        parts.addAll(List.of(others));
-        AtomicResult result = new AtomicSteps(client, timeoutNanos).run(null, parts);
-        if (!result.isDone()) {
-            return new AtomicResult(result.status(), result.part() - 1);
-        }
-        lease.end();
-        return result;
+        return startStep(List.of(others), false).await();
     }
 
     @Override

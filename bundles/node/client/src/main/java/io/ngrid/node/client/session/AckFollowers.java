@@ -20,6 +20,8 @@ final class AckFollowers {
     /** The latest such acknowledgement that had no waiting receive. It matters only for as long as it is unsent. */
     private @Nullable PendingWrite ack;
 
+    private String ackQueue = "";
+
     /** The latest receive that has returned elements, which the replica may not show yet. */
     private String receivedQueue = "";
 
@@ -31,6 +33,9 @@ final class AckFollowers {
     }
 
     void onExecuted(PendingWrite write, Result result) {
+        if (write.equals(ack)) {
+            ack = null; // a step would keep its bodies on the heap
+        }
         if (write.action instanceof DeliveryAction.Receive receive
                 && result instanceof Result.Received received
                 && !received.sequences().isEmpty()) {
@@ -64,9 +69,8 @@ final class AckFollowers {
         if (first != null && first.action instanceof DeliveryAction.Receive && !first.isDone()) {
             return first;
         }
-        if (write.action instanceof DeliveryAction.Ack) { // a step would keep its bodies on the heap
-            ack = write;
-        }
+        ack = write;
+        ackQueue = queue;
         return null;
     }
 
@@ -81,8 +85,7 @@ final class AckFollowers {
         PendingWrite latest = ack;
         if (latest == null
                 || !(call.action instanceof DeliveryAction.Receive receive)
-                || !receive.queue()
-                        .equals(((DeliveryAction.Ack) latest.action).delivery().queue())) {
+                || !receive.queue().equals(ackQueue)) {
             return false;
         }
         ack = null;

@@ -230,6 +230,7 @@ final class CallAdmission {
             return receiving;
         }
         boolean settles = action instanceof DeliveryAction.Settling
+                || (action instanceof CompositeAction.Atomically step && step.onlyAcknowledges())
                 || action instanceof LockAction
                 || action instanceof CatalogAction.RenewTemporary
                 || action instanceof MapAction.Touch

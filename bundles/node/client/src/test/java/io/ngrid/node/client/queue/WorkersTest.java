@@ -335,7 +335,7 @@ class WorkersTest {
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
         grid.advanceLogTime(Duration.ofMinutes(1));
-        assertThatThrownBy(Objects.requireNonNull(delivery.startAck(true))::await)
+        assertThatThrownBy(Objects.requireNonNull(delivery.startAck(List.of(), true))::await)
                 .isInstanceOf(StaleDeliveryException.class);
         assertThat(queue).containsExactly("1");
     }

@@ -285,6 +285,12 @@ public final class QueueState {
                 : limit == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : limit;
     }
 
+    /** Whether an element with this many attempts may be crashing its consumers [Q10]. */
+    public boolean deliversAloneAfter(long attempts) {
+        int limit = maxDeliveries();
+        return limit > 0 && attempts > 0 && 2 * attempts >= limit;
+    }
+
     /**
      * The dead-letter queue for an element that is nacked after the given number of attempts, or null if it will be
      * redelivered [Q10].
