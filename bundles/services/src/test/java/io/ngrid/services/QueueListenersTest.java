@@ -1,5 +1,7 @@
 package io.ngrid.services;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -121,15 +123,16 @@ class QueueListenersTest {
         assertThat(queue("orders")).isEmpty();
     }
 
-    @Test
-    void invalidListenerReceivesNothingUntilCorrected() {
-        Dictionary<String, Object> properties = new Hashtable<>(Map.of("ngrid.queue", "orders", "ngrid.lease", "soon"));
+    @ParameterizedTest
+    @CsvSource({"ngrid.lease, soon", "ngrid.batch.max, 100", "ngrid.batch.wait, 1s"})
+    void invalidListenerReceivesNothingUntilCorrected(String key, String value) {
+        Dictionary<String, Object> properties = new Hashtable<>(Map.of("ngrid.queue", "orders", key, value));
         ServiceReference<QueueListener<Object>> reference = reference(properties);
         QueueListeners.Running running = listeners.addingService(reference);
         queue("orders").offer("a");
         assertThat(queue("orders")).containsExactly("a");
 
-        properties.put("ngrid.lease", "1m");
+        properties.remove(key);
         listeners.modifiedService(reference, running);
         await().forever().until(() -> received.equals(List.of("a")));
         listeners.removedService(reference, running);

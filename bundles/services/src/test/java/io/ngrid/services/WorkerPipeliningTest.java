@@ -1,5 +1,7 @@
 package io.ngrid.services;
 
+import io.ngrid.api.QueueListener;
+import io.ngrid.api.BatchListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -147,6 +149,44 @@ class WorkerPipeliningTest {
             consumer.close();
 
             assertThat(handled).isEqualTo(ELEMENTS);
+            grid.node().deleteQueue("jobs", false);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addedPartsApplyOnceWhenTheNodeIsReplaced(boolean batches) {
+        try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
+            DistributedQueue<String> queue = grid.queueService("jobs");
+            DistributedQueue<String> out = grid.queueService("out");
+            queue.offerAll(ELEMENTS);
+            CompletableFuture<Boolean> replaced = new CompletableFuture<>();
+            DeliveryListener<String> single = delivery -> {
+                delivery.addToAck(out.offering(delivery.element()));
+                handled.add(delivery.element());
+                if (delivery.element().equals("150")) {
+                    replaced.get();
+                }
+            };
+            BatchListener<String> batch = deliveries -> {
+                for (Delivery<String> delivery : deliveries) {
+                    single.onDelivery(delivery);
+                }
+            };
+            ConsumerSettings settings = ConsumerSettings.DEFAULT
+                    .withAutoPrefetch()
+                    .withLease(Duration.ofHours(1))
+                    .withShutdownGrace(Timeouts.HANG);
+            QueueListener<String> listener = batches ? batch : single;
+            QueueConsumer consumer = QueueConsumer.start(queue, settings, listener);
+
+            await().atMost(Timeouts.HANG).until(() -> handled.contains("150"));
+            grid.replaceNode();
+            replaced.complete(true);
+            await().atMost(Timeouts.HANG).until(() -> out.containsAll(ELEMENTS));
+            consumer.close();
+
+            assertThat(out).containsExactlyInAnyOrderElementsOf(ELEMENTS);
             grid.node().deleteQueue("jobs", false);
         }
     }

@@ -266,7 +266,7 @@ class ConsumptionTest {
                 .map(thread -> Arrays.stream(thread.getValue())
                         .map(StackTraceElement::getMethodName)
                         .toList())
-                .anyMatch(methods -> methods.containsAll(List.of("awaitDemand", "timedWait")));
+                .anyMatch(methods -> methods.containsAll(List.of("awaitDemand", "parkNanos")));
     }
 
     @Test

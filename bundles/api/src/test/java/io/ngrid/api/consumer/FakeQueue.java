@@ -32,6 +32,7 @@ public final class FakeQueue {
     private Standing standing = Standing.HELD;
     private boolean delayingAcks;
     private boolean conflicting;
+    private boolean startedStepsConflict;
     private boolean losingAsyncReleases;
     private Map<String, String> headers = Map.of();
     private Optional<byte[]> attachment = Optional.empty();
@@ -109,6 +110,11 @@ public final class FakeQueue {
 
     public synchronized void allowAtomicOperations(boolean allowed) {
         conflicting = !allowed;
+    }
+
+    /** Like {@link #allowAtomicOperations}, but only for steps that were started without waiting. */
+    public synchronized void allowStartedSteps(boolean allowed) {
+        startedStepsConflict = !allowed;
     }
 
     /** Returns the consumers' calls in order, such as {@code ack a} or {@code nack b reason}. */
@@ -269,7 +275,7 @@ public final class FakeQueue {
                 ack();
                 return AtomicResult.DONE;
             }
-            return ackWith(parts.toArray(AtomicPart[]::new));
+            return startedStepsConflict ? new AtomicResult(AtomicResult.Status.CHANGED, 0) : ackWith(parts.toArray(AtomicPart[]::new));
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.ngrid.spring;
 
+import io.ngrid.api.Delivery;
+import io.ngrid.api.BatchListener;
 import static io.ngrid.spring.Applications.TEST_NODE;
 import static io.ngrid.spring.Applications.await;
 import static io.ngrid.spring.Applications.run;
@@ -329,6 +331,23 @@ class LifecycleTest {
                         "ngrid.queue.orders.codec=string",
                         "ngrid.worker.later.queue=orders"))
                 .hasMessageContaining("ngrid.worker.later has a listener with @Async");
+    }
+
+    @Test
+    void aBatchListenerGetsBatches() {
+        BatchListener<String> listener = batch -> events.add(batch.stream().map(Delivery::element).toList().toString());
+        try (var context = run(
+                beans -> beans.registerBean("rows", BatchListener.class, () -> listener),
+                "ngrid.test-node=true",
+                "ngrid.queue.orders.codec=string",
+                "ngrid.worker.rows.queue=orders",
+                "ngrid.worker.rows.batch.max=2",
+                "ngrid.worker.rows.batch.wait=5m")) {
+            orders(context).add("a");
+            orders(context).add("b");
+
+            await().until(() -> events.contains("[a, b]"));
+        }
     }
 
     @Test

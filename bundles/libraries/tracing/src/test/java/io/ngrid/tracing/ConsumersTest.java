@@ -1,5 +1,6 @@
 package io.ngrid.tracing;
 
+import io.ngrid.api.BatchListener;
 import static io.ngrid.tracing.TracedNode.count;
 import static io.ngrid.tracing.TracedNode.error;
 import static io.ngrid.tracing.TracedNode.links;
@@ -64,6 +65,37 @@ class ConsumersTest {
         assertThat(current).containsExactly(chain.get(3).getSpanContext());
         assertThat(chain.get(1).getKind()).isEqualTo(SpanKind.CONSUMER);
         assertThat(links(chain.get(1))).containsExactly(chain.get(0).getSpanId());
+    }
+
+    @Test
+    void addedPartsContinueTheTraceOfTheirHandler() {
+        DistributedQueue<String> invoices = traced.queue("invoices");
+        orders.offer("tea");
+
+        DeliveryListener<String> forward = order -> order.addToAck(invoices.offering("sold"));
+        traced.grid.runUntilEmpty(orders, ConsumerSettings.DEFAULT.withAutoPrefetch(), forward);
+        traced.grid.runUntilEmpty(invoices, invoice -> {});
+
+        SpanData send = traced.span("send invoices");
+        assertThat(send.getParentSpanId()).isEqualTo(traced.span("process orders").getSpanId());
+        assertThat(traced.span("process invoices").getParentSpanId()).isEqualTo(send.getSpanId());
+    }
+
+    @Test
+    void aBatchHasOneSpanThatLinksToEachSend() {
+        orders.offer("tea");
+        orders.offer("coffee");
+        List<SpanContext> current = new CopyOnWriteArrayList<>();
+
+        BatchListener<String> listener = batch -> current.add(Span.current().getSpanContext());
+        traced.grid.runUntilEmpty(orders, listener);
+
+        SpanData batch = traced.span("process orders");
+        assertThat(current).containsExactly(batch.getSpanContext());
+        assertThat(batch.getParentSpanContext().isValid()).isFalse();
+        assertThat(links(batch))
+                .isEqualTo(traced.spans("send orders").stream().map(SpanData::getSpanId).toList());
+        assertThat(traced.spans("receive orders")).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.ngrid.itests.karaf;
 
+import io.ngrid.api.Delivery;
+import io.ngrid.api.BatchListener;
 import static org.awaitility.Awaitility.await;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotSame;
@@ -106,5 +108,23 @@ public class ConsumerCase extends KarafTestSupport {
                 .toString()
                 .contains("bag"));
         assertEquals(List.of("box"), handled);
+    }
+
+    @Test
+    public void batchListenerWaitsForAFullBatch() throws Exception {
+        Ssh shell = new Ssh(getSshPort());
+        List<List<String>> batches = new CopyOnWriteArrayList<>();
+        BatchListener<String> listener = batch -> batches.add(batch.stream().map(Delivery::element).toList());
+        ServiceRegistration<?> service = bundleContext.registerService(
+                BatchListener.class,
+                listener,
+                new Hashtable<>(Map.of("ngrid.queue", "rows", "ngrid.batch.max", "2", "ngrid.batch.wait", "5m")));
+        shell.succeed("ngrid:queue-create rows");
+        shell.succeed("ngrid:queue-offer rows first");
+        shell.succeed("ngrid:queue-offer rows second");
+
+        await("the batch").atMost(Containers.TIMEOUT).until(() -> !batches.isEmpty());
+        service.unregister();
+        assertEquals(List.of(List.of("first", "second")), batches);
     }
 }

@@ -1,0 +1,275 @@
+package io.ngrid.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.BatchListener;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueElement;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.testlog.LogCapture;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The promises of docs/java/batches.md. */
+@Timeout(120)
+class BatchWorkerTest {
+    private static final ConsumerSettings WAITING = ConsumerSettings.DEFAULT.withBatch(3, ConsumerSettings.MAX_BATCH_WAIT);
+
+    @AutoClose
+    private final TestNode grid = TestNode.start();
+
+    /** Each call, as the elements with their attempts. */
+    private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+
+    private final BatchListener<String> recorder = batch ->
+            calls.add(batch.stream().map(each -> each.element() + each.attempt()).collect(Collectors.joining(" ")));
+
+    private DistributedQueue<String> queue(DeliverySettings settings, String... elements) {
+        DistributedQueue<String> queue = grid.queue(QueueSettings.of("orders", "string").with(settings), Codecs.string());
+        queue.offerAll(List.of(elements));
+        return queue;
+    }
+
+    private BatchListener<String> recording(BatchListener<String> handler) {
+        return batch -> {
+            recorder.onBatch(batch);
+            handler.onBatch(batch);
+        };
+    }
+
+    private static void awaitInFlight(DistributedQueue<?> queue, int count) {
+        await().forever().until(() -> queue.admin().list(ElementState.IN_FLIGHT, 0, 100).elements().size() == count);
+    }
+
+    private static void failFor(String element, List<Delivery<String>> batch) {
+        if (batch.stream().anyMatch(each -> each.element().equals(element))) {
+            throw new IllegalStateException("invalid");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 150, 10_000})
+    void aBacklogArrivesInFullBatchesAndInOrder(int prefetch) {
+        List<String> elements = IntStream.range(0, 1_250).mapToObj(Integer::toString).toList();
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, elements.toArray(String[]::new));
+        List<List<String>> batches = new CopyOnWriteArrayList<>();
+        BatchListener<String> listener = batch -> {
+            assertThat(Delivery.current()).isEmpty();
+            batches.add(batch.stream().map(Delivery::element).toList());
+        };
+
+        var unused = grid.runUntilEmpty(orders, ConsumerSettings.DEFAULT.withPrefetch(prefetch), listener);
+
+        assertThat(batches.stream().flatMap(List::stream)).containsExactlyElementsOf(elements);
+        assertThat(batches.subList(0, 12)).allMatch(batch -> batch.size() == ConsumerSettings.DEFAULT_BATCH_MAX);
+    }
+
+    @Test
+    void aFailedBatchIsRepeatedOneByOneAndOnlyThoseFailuresCount() {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET.withMaxDeliveries(2), "a", "bad", "c", "d", "e");
+        try (LogCapture log = LogCapture.start()) {
+            var unused = grid.runUntilEmpty(orders, WAITING, recording(batch -> failFor("bad", batch)));
+
+            assertThat(log.text()).contains("sequence=1 attempt=1 batch_size=3", "is called with each element alone");
+        }
+        assertThat(calls).containsExactly("a1 bad1 c1", "a1", "bad1", "c1", "d1 e1", "bad2");
+        assertThat(orders.deadLetters(0, 10)).hasSize(1);
+    }
+
+    @Test
+    void settledElementsAreNeitherRepeatedNorAcknowledged() {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "acked", "rejected", "open", "nacked", "rest");
+
+        grid.runUntilIdle(orders, WAITING, recording(batch -> {
+            if (batch.size() == 3) {
+                batch.get(0).ack();
+                batch.get(1).reject("invalid");
+                throw new IllegalStateException("afterwards");
+            } else if (batch.size() == 2) {
+                batch.get(0).nack(Duration.ofHours(1));
+            }
+        }));
+
+        assertThat(calls).containsExactly("acked1 rejected1 open1", "open1", "nacked1 rest1");
+        assertThat(orders.deadLetters(0, 10)).hasSize(1);
+        assertThat(orders.admin().list(ElementState.DELAYED, 0, 10).elements()).hasSize(1);
+    }
+
+    @Test
+    void aStaleElementDoesNotPreventTheOtherAcknowledgements() {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "deleted", "c");
+
+        Duration waited = grid.runUntilEmpty(orders, recording(batch -> orders.admin().delete(2)));
+
+        assertThat(calls).containsExactly("a1 deleted1 c1");
+        assertThat(waited).isZero();
+    }
+
+    @Test
+    void aBatchHasOneElementPerKey() {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET);
+        for (String element : List.of("ax", "ay", "bx", "az", "by", "cx")) {
+            orders.offer(element, OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
+        }
+
+        var unused = grid.runUntilEmpty(orders, recorder);
+
+        assertThat(calls).containsExactly("ax1 bx1 cx1", "ay1 by1", "az1");
+    }
+
+    @Test
+    void theSuccessorOfADeletedElementDoesNotJoinItsBatch() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET);
+        orders.offerAll(List.of("a", "b"), element -> OfferOptions.NONE.withOrderingKey("key"));
+        try (QueueConsumer consumer = orders.consume(WAITING, recorder)) {
+            awaitInFlight(orders, 1);
+            orders.admin().delete(1);
+            orders.offerAll(List.of("c", "d"));
+
+            assertThat(calls.take()).isEqualTo("b1 c1 d1");
+        }
+    }
+
+    @Test
+    void aStrictQueueHasOneElementPerBatchAndDoesNotWait() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET.withStrict(true), "a", "b");
+        try (QueueConsumer consumer = orders.consume(WAITING.withConcurrency(2), recorder)) {
+            assertThat(List.of(calls.take(), calls.take())).containsExactly("a1", "b1");
+        }
+    }
+
+    @Test
+    void limitsBoundABatch() {
+        DistributedQueue<String> orders =
+                queue(DeliverySettings.UNSET.withOption("in.flight.max", "2"), "a", "b", "c", "d", "e");
+
+        var unused = grid.runUntilEmpty(orders, recorder);
+
+        assertThat(calls).containsExactly("a1 b1", "c1 d1", "e1");
+    }
+
+    @Test
+    void aBatchWaitsUntilItIsFull() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "c", "d");
+        try (QueueConsumer consumer = orders.consume(WAITING, recorder)) {
+            assertThat(calls.take()).isEqualTo("a1 b1 c1");
+            awaitInFlight(orders, 1);
+            orders.offer("e");
+            awaitInFlight(orders, 2);
+            orders.offerAll(List.of("f", "g"));
+
+            assertThat(calls.take()).isEqualTo("d1 e1 f1");
+        }
+        // Closing has released the incomplete batch, without an attempt.
+        assertThat(calls).isEmpty();
+        assertThat(orders.admin().list(ElementState.READY, 0, 10).elements())
+                .extracting(QueueElement::attempts)
+                .containsExactly(0);
+    }
+
+    @Test
+    void anIncompleteBatchStartsWhenItsWaitEnds() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b");
+        try (QueueConsumer consumer = orders.consume(WAITING.withBatch(3, Duration.ofMillis(20)), recorder)) {
+            assertThat(calls.take()).isEqualTo("a1 b1");
+        }
+    }
+
+    @Test
+    void aBatchOfLargeElementsStopsWaiting() throws InterruptedException {
+        DistributedQueue<byte[]> files = grid.queue("files", Codecs.bytes());
+        BatchListener<byte[]> listener = batch -> calls.add("" + batch.size());
+        try (QueueConsumer consumer = files.consume(WAITING.withBatch(100, ConsumerSettings.MAX_BATCH_WAIT), listener)) {
+            for (int i = 0; i < 16; i++) {
+                files.offer(new byte[1 << 20]);
+            }
+            assertThat(calls.take()).isEqualTo("16");
+        }
+    }
+
+    @Test
+    void anElementThatMayCrashItsWorkerIsHandledAlone() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET.withMaxDeliveries(2), "a", "suspect", "c", "d");
+        List<Delivery<String>> first = orders.receive(2, Duration.ZERO, Duration.ofHours(1));
+        first.get(0).release();
+        first.get(1).nack();
+        try (QueueConsumer consumer = orders.consume(WAITING.withBatch(2, ConsumerSettings.MAX_BATCH_WAIT), recorder)) {
+            assertThat(List.of(calls.take(), calls.take(), calls.take())).containsExactly("a1", "suspect2", "c1 d1");
+        }
+    }
+
+    @Test
+    void aBatchThatExceedsHandlingMaxIsRepeatedOneByOne() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "c");
+        ConsumerSettings settings = WAITING.withLease(Duration.ofSeconds(3)).withHandlingMax(Duration.ofSeconds(3));
+        try (QueueConsumer consumer = orders.consume(settings, recording(batch -> new CountDownLatch(batch.size() - 1).await()))) {
+            assertThat(List.of(calls.take(), calls.take(), calls.take(), calls.take()))
+                    .containsExactly("a1 b1 c1", "a1", "b1", "c1");
+        }
+    }
+
+    @Test
+    void closingReleasesAnInterruptedBatchWithoutAnAttempt() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "c");
+        try (QueueConsumer consumer =
+                orders.consume(WAITING.withShutdownGrace(Duration.ZERO), recording(batch -> new CountDownLatch(1).await()))) {
+            assertThat(calls.take()).isEqualTo("a1 b1 c1");
+        }
+        awaitInFlight(orders, 0);
+
+        grid.runUntilIdle(orders, recorder);
+
+        assertThat(calls).containsExactly("a1 b1 c1");
+    }
+
+    @Test
+    void theRestOfAFailedBatchStaysWithTheWorkerUntilTheQueueIsPaused() throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "bad");
+        CountDownLatch gate = new CountDownLatch(1);
+        try (QueueConsumer consumer = orders.consume(WAITING, recording(batch -> {
+            failFor("bad", batch);
+            gate.await();
+        }))) {
+            assertThat(List.of(calls.take(), calls.take())).containsExactly("a1 b1 bad1", "a1");
+            assertThat(orders).isEmpty();
+
+            orders.admin().pause();
+            awaitInFlight(orders, 1);
+            gate.countDown();
+        }
+        assertThat(calls).isEmpty();
+        assertThat(orders).containsExactly("b", "bad");
+    }
+
+    @Test
+    void otherListenersRefuseTheSettings() {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET);
+
+        assertThatThrownBy(() -> orders.consume(WAITING, element -> {}))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("implement io.ngrid.api.BatchListener");
+        assertThatThrownBy(() -> WAITING.withBatch(1_001, Duration.ZERO)).hasMessageContaining("batch.max = 1001");
+        assertThatThrownBy(() -> WAITING.withBatch(1, Duration.ofSeconds(301))).hasMessageContaining("0s to 5m");
+    }
+}
