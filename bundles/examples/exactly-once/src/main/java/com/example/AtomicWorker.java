@@ -7,6 +7,6 @@ import io.ngrid.api.DistributedMap;
 public record AtomicWorker(DistributedMap<String, String> balances) implements DeliveryListener<String> {
     @Override
     public void onDelivery(Delivery<String> delivery) {
-        delivery.ackWith(balances.adding("ann", Long.parseLong(delivery.element())));
+        delivery.addToAck(balances.adding("ann", Long.parseLong(delivery.element())));
     }
 }

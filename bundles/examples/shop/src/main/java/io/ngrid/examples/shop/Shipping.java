@@ -52,7 +52,7 @@ public final class Shipping implements DeliveryListener<String> {
         Thread.sleep(ThreadLocalRandom.current().nextLong(20, 200)); // the work
         String id = "order-" + delivery.sequence();
         shipments.put(id, order); // harmless to repeat after a crash, unlike the parts below
-        delivery.ackWith(
+        delivery.addToAck(
                 emails.offering("How was your " + id + "?", EMAIL_DELAY),
                 invoices.offering(order),
                 shipped.publishing(order, OfferOptions.NONE));
