@@ -5,6 +5,7 @@ import io.ngrid.api.ClientGateway;
 import io.ngrid.spi.gateway.Policies;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.qpid.protonj2.engine.Connection;
 import org.apache.qpid.protonj2.engine.EventHandler;
@@ -51,6 +52,9 @@ public interface Client {
 
     /** Discards each message that exceeds the size limit, and then calls a handler. Without one, such a message ends the link. */
     void onOversized(Receiver link, BiConsumer<IncomingDelivery, Refusal> handler);
+
+    /** Calls a handler for each message that is discarded because it was in flight when its link ended. */
+    void onDiscarded(Receiver link, Consumer<IncomingDelivery> handler);
 
     /** Returns the kind of the client. Call it on the loop. */
     Dialect dialect();

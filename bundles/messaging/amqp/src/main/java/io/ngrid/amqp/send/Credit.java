@@ -14,11 +14,15 @@ final class Credit {
     /** Some clients keep their first credit as their window, and need enough to fill a commit. */
     private static final int FIRST_WINDOW = 128;
 
+    /** NGrid's factory waits for the first send of a transaction, whose answer then brings the credit for a typical batch. */
+    private static final int FIRST_TRANSACTION_WINDOW = 64;
+
     private static final int MAX_WINDOW = 500;
     private static final int WINDOW_BYTES = 2 << 20;
 
     private final Receiver link;
-    private final int first;
+    private final Dialect dialect;
+    private int first;
     private long arrived;
 
     /** The size of the largest recent message. */
@@ -26,7 +30,15 @@ final class Credit {
 
     Credit(Receiver link, Dialect dialect) {
         this.link = link;
+        this.dialect = dialect;
         this.first = dialect.isJms() ? FIRST_JMS_WINDOW : FIRST_WINDOW;
+    }
+
+    /** Notes that the message that has arrived belongs to a transaction. */
+    void expectTransaction() {
+        if (dialect == Dialect.NGRID_JMS) {
+            first = FIRST_TRANSACTION_WINDOW;
+        }
     }
 
     /** Accounts for a message that has arrived. */

@@ -54,6 +54,8 @@ final class ProducerLink implements LinkHandler {
     /** How long messages for a full queue may keep an anonymous link without credit for its other addresses. */
     private static final Duration ANONYMOUS_WAIT = Duration.ofSeconds(1);
 
+    private static final String LINK_FAILED = "A link on which it was sending has failed.";
+
     private static final Logger LOG = LoggerFactory.getLogger(ProducerLink.class);
 
     final Linger linger = new Linger();
@@ -106,6 +108,7 @@ final class ProducerLink implements LinkHandler {
         link.setReceiverSettleMode(ReceiverSettleMode.FIRST);
         client.onMessage(link, this::onMessage);
         client.onOversized(link, this::onOversized);
+        client.onDiscarded(link, this::onDiscarded);
 
         var unused = destinations
                 .target(link)
@@ -136,12 +139,20 @@ final class ProducerLink implements LinkHandler {
         replenish();
     }
 
+    /** The client may send its commit before it learns that the link has ended. */
+    private void onDiscarded(IncomingDelivery delivery) {
+        if (delivery.getRemoteState() instanceof TransactionalState state) {
+            transactions.find(state.getTxnId()).ifPresent(transaction -> transaction.failIfOpen(LINK_FAILED));
+        }
+    }
+
     private void onMessage(IncomingDelivery delivery, byte[] bytes) {
         credit.use(bytes.length);
         Transaction transaction = null;
         try {
             if (delivery.getRemoteState() instanceof TransactionalState state) {
                 transaction = transactions.get(state.getTxnId());
+                credit.expectTransaction();
             }
             latestTransaction = transaction;
             Message message = Message.parse(bytes);
@@ -370,7 +381,7 @@ final class ProducerLink implements LinkHandler {
         cancel(exemption);
         if (end == End.LOST) {
             if (latestTransaction != null) { // its client may commit without noticing that messages were discarded
-                latestTransaction.failIfOpen("A link on which it was sending has failed.");
+                latestTransaction.failIfOpen(LINK_FAILED);
             }
             drop(send -> !send.delivery.isRemotelySettled());
         }

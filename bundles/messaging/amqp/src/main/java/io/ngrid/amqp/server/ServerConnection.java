@@ -441,6 +441,11 @@ final class ServerConnection implements Client, FrameReader.Stage {
     }
 
     @Override
+    public void onDiscarded(Receiver link, Consumer<IncomingDelivery> handler) {
+        ServerLink.of(link).onDiscarded(handler);
+    }
+
+    @Override
     public void onOversized(Receiver link, BiConsumer<IncomingDelivery, Refusal> handler) {
         ServerLink.of(link).onOversized(handler);
     }

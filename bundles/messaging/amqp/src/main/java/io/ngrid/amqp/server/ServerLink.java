@@ -7,6 +7,7 @@ import io.ngrid.api.ClientLink;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Link;
 import org.apache.qpid.protonj2.engine.Receiver;
@@ -30,6 +31,7 @@ final class ServerLink {
     private @Nullable LinkHandler handler;
     private @Nullable BiConsumer<IncomingDelivery, byte[]> messages;
     private @Nullable BiConsumer<IncomingDelivery, Refusal> oversized;
+    private Consumer<IncomingDelivery> discarded = delivery -> {};
     private @Nullable End end;
     private boolean attaching;
     private boolean coordinator;
@@ -105,6 +107,10 @@ final class ServerLink {
         oversized = consumer;
     }
 
+    void onDiscarded(Consumer<IncomingDelivery> consumer) {
+        discarded = consumer;
+    }
+
     /** Called before the engine sees a transfer, because it does not enforce credit. */
     void beforeTransfer(Transfer transfer) {
         if (!(link instanceof Receiver)) {
@@ -135,6 +141,9 @@ final class ServerLink {
 
     private void read(IncomingDelivery delivery) {
         if (!isServing() || delivery.isAborted()) {
+            if (!delivery.isAborted()) {
+                discarded.accept(delivery);
+            }
             assembler.clear();
             var unused = delivery.readAll();
             if (delivery.isAborted() || !delivery.isPartial()) {

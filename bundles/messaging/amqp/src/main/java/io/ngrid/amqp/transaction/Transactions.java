@@ -8,6 +8,7 @@ import io.ngrid.amqp.link.Refusal;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
@@ -46,11 +47,13 @@ public final class Transactions {
      * @throws Refusal if the connection has none with this ID
      */
     public Transaction get(@Nullable Binary id) {
-        Transaction transaction = open.get(id);
-        if (transaction == null) {
-            throw new Refusal(TransactionErrors.UNKNOWN_ID, "This connection has no open transaction with that ID.");
-        }
-        return transaction;
+        return find(id).orElseThrow(() ->
+                new Refusal(TransactionErrors.UNKNOWN_ID, "This connection has no open transaction with that ID."));
+    }
+
+    /** Returns a transaction if it is open. */
+    public Optional<Transaction> find(@Nullable Binary id) {
+        return Optional.ofNullable(open.get(id));
     }
 
     /** Returns what watches the buffers of this connection's consumers. */

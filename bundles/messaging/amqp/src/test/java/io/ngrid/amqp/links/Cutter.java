@@ -7,15 +7,40 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A proxy on loopback that cuts its connections on demand. */
+/** A proxy on loopback that delays or cuts its connections on demand. */
 final class Cutter implements AutoCloseable {
+    final Direction requests = new Direction();
+    final Direction answers = new Direction();
+
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
     private interface Task {
         void run() throws IOException;
+    }
+
+    /** The bytes of all connections in one direction. */
+    static final class Direction {
+        private volatile CompletableFuture<Boolean> released = CompletableFuture.completedFuture(true);
+
+        void hold() {
+            released = new CompletableFuture<>();
+        }
+
+        void release() {
+            released.complete(true);
+        }
+
+        private void relay(Socket from, Socket to) throws IOException {
+            byte[] buffer = new byte[8192];
+            for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+                released.join();
+                to.getOutputStream().write(buffer, 0, length);
+            }
+        }
     }
 
     Cutter(int port) throws IOException {
@@ -24,8 +49,8 @@ final class Cutter implements AutoCloseable {
                 Socket client = listener.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 sockets.addAll(List.of(client, server));
-                inBackground(() -> client.getInputStream().transferTo(server.getOutputStream()));
-                inBackground(() -> server.getInputStream().transferTo(client.getOutputStream()));
+                inBackground(() -> requests.relay(client, server));
+                inBackground(() -> answers.relay(server, client));
             }
         });
     }
@@ -56,7 +81,7 @@ final class Cutter implements AutoCloseable {
         cut();
     }
 
-    private void cut() throws IOException {
+    void cut() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }
@@ -66,5 +91,7 @@ final class Cutter implements AutoCloseable {
     public void close() throws IOException {
         listener.close();
         cut();
+        requests.release();
+        answers.release();
     }
 }

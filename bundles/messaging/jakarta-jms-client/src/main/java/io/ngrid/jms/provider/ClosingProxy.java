@@ -173,10 +173,15 @@ public final class ClosingProxy implements InvocationHandler {
     private void endTransaction(Method method, Object[] arguments) throws Throwable {
         JmsSession current = session.get();
         boolean isEmpty = current != null && QpidSessionAccess.hasEmptyTransaction(current) && !current.isClosed();
+        TransactedSends.Transaction sent =
+                current == null ? null : provider.transactedSends().current(QpidSessionAccess.id(current));
         try {
             var unused = forward(method, arguments);
         } catch (TransactionRolledBackException | TransactionRolledBackRuntimeException e) {
-            if (!isEmpty) {
+            TransactionRolledBackException explained = sent == null ? null : sent.explain(e);
+            if (explained != null) {
+                throw e instanceof JMSException ? explained : JmsExceptionSupport.createRuntimeException(explained);
+            } else if (!isEmpty) {
                 throw e;
             }
         }

@@ -89,6 +89,10 @@ public class NGridProvider extends FailoverProvider {
         return defaultClientId;
     }
 
+    TransactedSends transactedSends() {
+        return sends.transacted;
+    }
+
     /** Whether a session has ever sent a message with a completion listener. */
     public boolean hasCompletionListeners(JmsSession session) {
         return completionListeners.isUsedBy(QpidSessionAccess.id(session));
@@ -257,6 +261,7 @@ public class NGridProvider extends FailoverProvider {
         }
         if (resource instanceof JmsSessionInfo session) {
             acknowledgements.closed(session.getId());
+            sends.transacted.ended(session.getId());
         } else if (resource instanceof JmsProducerInfo producer) {
             awaitCompletionListeners(producer);
         } else if (resource instanceof JmsConsumerInfo consumer) {
@@ -401,6 +406,9 @@ public class NGridProvider extends FailoverProvider {
 
     @Override
     public void onFailedMessageSend(JmsOutboundMessageDispatch envelope, ProviderException cause) {
+        if (envelope instanceof NumberedSend send && send.transaction != null && Sends.isRefusal(cause)) {
+            send.transaction.refused(send.getDestination(), cause);
+        }
         // An exception listener would make a pool close the connection for all its users.
         unconfirmedSends.completed(
                 envelope,
@@ -458,6 +466,7 @@ public class NGridProvider extends FailoverProvider {
         acknowledgements.begun(next);
         Limit limit = closes.limit(transaction.getSessionId());
         ProviderException failure = lifetime.await(limit, result -> super.commit(transaction, next, result));
+        sends.transacted.ended(transaction.getSessionId());
         if (failure != null) {
             failure = outcomes.resolve(transaction, failure, limit);
         }
@@ -477,6 +486,7 @@ public class NGridProvider extends FailoverProvider {
         Buffers current = buffers;
         JmsSessionId session = transaction.getSessionId();
         Set<JmsConsumerId> consumers = acknowledgements.ending(session);
+        sends.transacted.ended(session);
         if (next != null) {
             acknowledgements.begun(next);
         }

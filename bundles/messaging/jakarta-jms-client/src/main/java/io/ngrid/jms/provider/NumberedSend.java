@@ -2,6 +2,7 @@ package io.ngrid.jms.provider;
 
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A send with IDs that are unique in this JVM. Qpid JMS finds a completion listener by the dispatch ID, which it counts for each
@@ -9,6 +10,9 @@ import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
  */
 final class NumberedSend extends JmsOutboundMessageDispatch {
     private static final AtomicLong NUMBERS = new AtomicLong();
+
+    /** Set before the transmission if this is a transacted send that returns before its answer. */
+    TransactedSends.@Nullable Transaction transaction;
 
     /** Also renumbers the original, which its session keeps. */
     NumberedSend(JmsOutboundMessageDispatch original) {

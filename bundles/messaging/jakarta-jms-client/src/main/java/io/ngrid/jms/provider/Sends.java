@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the messages of one connection, and reports truthfully whether a failed send may be stored. Thread-safe. */
 final class Sends {
+    final TransactedSends transacted = new TransactedSends();
+
     private final NGridProvider provider;
     private final Lifetime lifetime;
     private final Resources resources;
@@ -47,6 +49,7 @@ final class Sends {
         if (!(resource instanceof JmsProducerInfo producer) || producer.isPresettle()) {
             return false;
         }
+        transacted.detached(producer, cause);
         Resources.lose(producer.getId(), cause);
         detached.put(producer.getId(), producer);
         return true;
@@ -58,8 +61,7 @@ final class Sends {
     }
 
     /** Blocks until the request is complete. That of an asynchronous send completes when the send is in flight. */
-    void send(JmsOutboundMessageDispatch envelope, AsyncResult request, Lifetime.Call transmission)
-            throws ProviderException {
+    void send(NumberedSend envelope, AsyncResult request, Lifetime.Call transmission) throws ProviderException {
         JmsProducerId producer = envelope.getProducerId();
         JmsSessionId session = producer.getParentId();
         if (Thread.currentThread().isInterrupted()) {
@@ -76,13 +78,17 @@ final class Sends {
         attachIfDetached(producer, limit);
 
         AsyncResult result = request;
-        if (!acknowledgements.isTransacted(session) && !envelope.isCompletionRequired() && !envelope.isPresettle()) {
-            result = envelope.isSendAsync()
-                    ? unconfirmedSends.track(envelope, request)
-                    : new MarkedSend(envelope, request);
+        boolean isTransacted = acknowledgements.isTransacted(session);
+        if (!envelope.isCompletionRequired() && !envelope.isPresettle()) {
+            if (isTransacted) {
+                result = transacted.prepare(envelope, request);
+            } else if (envelope.isSendAsync()) {
+                result = unconfirmedSends.track(envelope, request);
+            } else {
+                result = new MarkedSend(envelope, request);
+            }
         }
-        boolean mayQueue =
-                envelope.isCompletionRequired() && !envelope.isPresettle() && !acknowledgements.isTransacted(session);
+        boolean mayQueue = envelope.isCompletionRequired() && !envelope.isPresettle() && !isTransacted;
         if (producer.getProviderHint() instanceof AmqpFixedProducer link) {
             if (mayQueue && queueOf(link).offer(link, envelope, result)) {
                 return;

@@ -11,13 +11,10 @@ import org.apache.qpid.jms.util.PropertyUtil;
 
 /** A factory of Qpid JMS for one connection on a {@link NGridProvider}. */
 public final class SingleUseFactory extends JmsConnectionFactory {
-    /** The options, without their prefix, in which NGrid's factories differ from Qpid JMS. {@link DefaultPrefetch} has one more. */
+    /** The options, without their prefix, in which NGrid's factories differ from Qpid JMS. The constructor adds two that differ from an explicit value. */
     public static final Map<String, String> DEFAULTS = Map.of(
             "deserializationPolicy.allowList",
             "java.lang,java.math,java.time,java.util",
-            // Otherwise a non-persistent send returns before NGrid has accepted the message.
-            "forceSyncSend",
-            "true",
             // It applies if the application limits redeliveries, and makes a dead letter.
             "redeliveryPolicy.outcome",
             "REJECTED",
@@ -34,6 +31,7 @@ public final class SingleUseFactory extends JmsConnectionFactory {
     private static final long serialVersionUID = 1;
 
     private final transient NGridProvider provider;
+    private final boolean transactedSendsWait;
 
     /** @param options valid options, including the defaults */
     public SingleUseFactory(NGridProvider provider, Map<String, String> options) {
@@ -41,7 +39,9 @@ public final class SingleUseFactory extends JmsConnectionFactory {
         this.provider = provider;
         Map<String, String> all = new TreeMap<>(ORDER);
         all.put("prefetchPolicy.all", String.valueOf(DefaultPrefetch.MESSAGES));
+        all.put("forceSyncSend", "true"); // otherwise a non-persistent send returns before NGrid has accepted it
         all.putAll(options);
+        transactedSendsWait = Boolean.parseBoolean(options.get("forceSyncSend"));
         PropertyUtil.setProperties(this, all);
         if (options.keySet().stream().noneMatch(option -> option.startsWith("prefetchPolicy."))) {
             setPrefetchPolicy(new DefaultPrefetch());
@@ -53,6 +53,9 @@ public final class SingleUseFactory extends JmsConnectionFactory {
 
     @Override
     protected Provider createProvider(URI ignored) {
+        if (transactedSendsWait) {
+            provider.transactedSends().waitAlways();
+        }
         return provider;
     }
 }
