@@ -165,7 +165,7 @@ public final class HeaderFilter {
             throw new ConfigurationException("a selector cannot be combined with conditions on headers");
         }
         SortedMap<String, SortedSet<String>> more = new TreeMap<>(allowed);
-        more.put(header, new TreeSet<>(List.of(values)));
+        more.put(header, Collections.unmodifiableSortedSet(new TreeSet<>(List.of(values))));
         StringBuilder all = new StringBuilder();
         more.forEach((name, texts) ->
                 all.append(name).append(' ').append(String.join(" ", texts)).append(' '));
@@ -180,6 +180,16 @@ public final class HeaderFilter {
                     + " characters of well-formed text in total");
         }
         return new HeaderFilter(more, null);
+    }
+
+    /**
+     * Returns the conditions on headers.
+     *
+     * @return the allowed values by the name of their header; unmodifiable, and empty for a selector
+     * @since 1.12
+     */
+    public SortedMap<String, SortedSet<String>> conditions() {
+        return Collections.unmodifiableSortedMap(allowed);
     }
 
     /**

@@ -91,6 +91,13 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     }
 
     @Override
+    public List<QueueSettings> subscriptionsWithSelectors(String topic) {
+        return appliedIfOpen().subscriptionsWithSelectors(Names.ofTopic(topic)).stream()
+                .map(QueueState::settings)
+                .toList();
+    }
+
+    @Override
     public Optional<Subscription> subscription(String queue) {
         return Optional.ofNullable(appliedIfOpen().queue(queue))
                 .filter(found -> found.settings().deliveries().topic() != null)

@@ -55,6 +55,14 @@ public interface GatewayNode extends NGridNode {
     List<Subscription> subscriptions();
 
     /**
+     * Lists the subscriptions of a topic that have a selector, without visiting those with conditions on headers.
+     *
+     * @param topic the name of the topic, without its prefix
+     * @return their settings
+     */
+    List<QueueSettings> subscriptionsWithSelectors(String topic);
+
+    /**
      * Looks up a subscription.
      *
      * @param queue the name of any queue

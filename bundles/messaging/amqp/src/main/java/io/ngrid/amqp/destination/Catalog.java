@@ -8,7 +8,6 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.gateway.GatewayNode;
-import java.util.List;
 import java.util.Optional;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 
@@ -42,11 +41,6 @@ final class Catalog {
 
     static DistributedQueue<byte[]> open(GatewayNode node, QueueSettings queue) {
         return node.queue(QueueSettings.of(queue.name(), queue.codec()), Codecs.bytes());
-    }
-
-    /** Returns the subscriptions of a topic that this node knows. */
-    static List<QueueSettings> subscriptions(GatewayNode node, String topic) {
-        return node.topic(topic, Codecs.bytes()).subscriptions();
     }
 
     /** Returns the text of a subscription's selector. */

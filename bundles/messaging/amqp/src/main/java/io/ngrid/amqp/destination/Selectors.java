@@ -44,9 +44,9 @@ final class Selectors {
         }
     }
 
-    /** Returns whether a topic has only a few subscriptions, none of which has a selector. */
+    /** Returns whether a topic has no selector to evaluate, and only a few subscriptions to visit in order to know that. */
     static boolean areTrivial(GatewayNode node, String topic) {
-        List<QueueSettings> subscriptions = Catalog.subscriptions(node, topic);
+        List<QueueSettings> subscriptions = node.subscriptionsWithSelectors(topic);
         return subscriptions.size() <= MAX_TRIVIAL
                 && subscriptions.stream()
                         .allMatch(each -> Catalog.selector(each).orElse(NONE).equals(NONE));
@@ -56,7 +56,7 @@ final class Selectors {
     Set<String> unmatched(GatewayNode node, String topic, Message message) {
         Set<String> seen = new HashSet<>();
         Set<String> unmatched = new HashSet<>();
-        for (QueueSettings subscription : Catalog.subscriptions(node, topic)) {
+        for (QueueSettings subscription : node.subscriptionsWithSelectors(topic)) {
             String text = Catalog.selector(subscription).orElse(NONE);
             if (!text.equals(NONE) && seen.add(text) && !of(subscription).matches(message)) {
                 unmatched.add(text);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 class SubscriptionsTest extends ClientsOnThreeNodes {
     private static List<QueueSettings> subscriptions(String topic) {
         node(0).catchUp();
-        return Catalog.subscriptions(((GatewayHost) node(0)).gateway(), topic);
+        return node(0).topic(topic, Codecs.bytes()).subscriptions();
     }
 
     private static long size(QueueSettings queue) {

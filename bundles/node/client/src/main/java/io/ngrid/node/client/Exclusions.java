@@ -133,7 +133,7 @@ final class Exclusions {
 
     private Map<UUID, QueueSettings> find(String topic) {
         Map<UUID, QueueSettings> found = new LinkedHashMap<>();
-        for (QueueState subscription : state.subscriptionsOf(topic)) {
+        for (QueueState subscription : state.subscriptionsWithSelectors(topic)) {
             HeaderFilter filter = subscription.settings().deliveries().filter();
             if (filter != null) {
                 filter.selectorDigest().ifPresent(digest -> found.putIfAbsent(digest, subscription.settings()));

@@ -87,9 +87,9 @@ final class TraceHeaders {
 
     private static boolean fitsCapacities(Action action, GridState state) {
         return offers(action)
-                .map(QueueAction.Adding::queue)
+                .flatMap(offer -> queuesOf(offer, state).stream())
                 .distinct()
-                .flatMap(destination -> queuesOf(destination, state).stream())
+                .flatMap(name -> Stream.ofNullable(state.queue(name)))
                 .map(QueueState::settings)
                 .allMatch(queue -> {
                     Long capacity = queue.deliveries().capacityBytes();
@@ -98,10 +98,8 @@ final class TraceHeaders {
                 });
     }
 
-    private static List<QueueState> queuesOf(String destination, GridState state) {
-        return Names.isTopic(destination)
-                ? state.subscriptionsOf(destination)
-                : Stream.ofNullable(state.queue(destination)).toList();
+    private static List<String> queuesOf(QueueAction.Adding offer, GridState state) {
+        return Names.isTopic(offer.queue()) ? FanOut.reached(state, offer) : List.of(offer.queue());
     }
 
     private static Stream<QueueAction.Adding> offers(Action action) {

@@ -311,7 +311,12 @@ final class Execution implements Action.Executor {
 
     /** The subscriptions of a topic, by its qualified name, in alphabetical order. */
     List<QueueState> subscriptions(String topic) {
-        return subscriptions.of(topic, queues);
+        return Subscriptions.lookUp(subscriptions.names(topic), queues);
+    }
+
+    /** Those that a publication enters, in the same order. */
+    List<QueueState> subscriptions(String topic, java.util.Map<String, String> headers, java.util.Set<UUID> unmatched) {
+        return Subscriptions.lookUp(subscriptions.matching(topic, headers, unmatched), queues);
     }
 
     /** Adds to the bytes that the current action copies to subscriptions, and returns the sum [Q36]. */

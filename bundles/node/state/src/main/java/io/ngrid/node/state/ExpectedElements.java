@@ -121,8 +121,8 @@ public final class ExpectedElements {
                 QueueAction.Adding offer = (QueueAction.Adding) part;
                 QueueState queue = state.queue(offer.queue());
                 if (Names.isTopic(offer.queue())) {
-                    FanOut.forEach(
-                            state, offer, (publication, reached) -> reached.forEach(to -> report(offer, to, expected)));
+                    Subscriptions.lookUp(FanOut.reached(state, offer), state.queues())
+                            .forEach(to -> report(offer, to, expected));
                 } else if (queue != null) {
                     report(offer, queue, expected);
                 }

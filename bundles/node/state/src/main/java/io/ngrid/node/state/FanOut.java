@@ -11,7 +11,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +32,7 @@ public final class FanOut {
         Map<Item, Long> counts = new LinkedHashMap<>();
         forEach(state, action, (publication, subscriptions) -> {
             for (Use use : publication.footprint(state).uses().filter(FanOut::isCopied)) {
-                subscriptions.forEach(
-                        to -> counts.merge(new Item(to.settings().name(), use.kind()), use.count(), Long::sum));
+                subscriptions.forEach(to -> counts.merge(new Item(to, use.kind()), use.count(), Long::sum));
             }
         });
         List<Use> copies = new ArrayList<>();
@@ -64,13 +62,11 @@ public final class FanOut {
                 : "subscription " + queue.settings().name() + " of topic " + topic;
     }
 
-    /** Passes each publication in an action to a consumer, with the subscriptions that it matches. */
-    static void forEach(GridState state, Action action, BiConsumer<Action, List<QueueState>> consumer) {
-        Map<String, List<QueueState>> byTopic = new HashMap<>();
+    /** Passes each publication in an action to a consumer, with the names of the subscriptions that it matches. */
+    static void forEach(GridState state, Action action, BiConsumer<Action, List<String>> consumer) {
         for (Action part : parts(action)) {
-            String target = part instanceof QueueAction.Adding offer ? offer.queue() : "";
-            if (Names.isTopic(target)) {
-                consumer.accept(part, matching(byTopic.computeIfAbsent(target, state::subscriptionsOf), part));
+            if (part instanceof QueueAction.Adding offer && Names.isTopic(offer.queue())) {
+                consumer.accept(part, reached(state, offer));
             }
         }
     }
@@ -97,17 +93,22 @@ public final class FanOut {
         String topic = subscription.settings().deliveries().topic();
         return topic != null
                 && offer.queue().equals(Names.ofTopic(topic))
-                && !matching(List.of(subscription), offer).isEmpty();
+                && Publications.matches(
+                        subscription.settings().deliveries().filter(), headers(offer), unmatched(offer));
     }
 
-    private static List<QueueState> matching(List<QueueState> subscriptions, Action publication) {
-        Map<String, String> headers = publication instanceof QueueAction.OfferWith offer
+    /** The names of the subscriptions that an offer to a topic enters, in alphabetical order. */
+    public static List<String> reached(GridState state, QueueAction.Adding publication) {
+        return state.subscriptions().matching(publication.queue(), headers(publication), unmatched(publication));
+    }
+
+    private static Map<String, String> headers(QueueAction.Adding publication) {
+        return publication instanceof QueueAction.OfferWith offer
                 ? Envelope.of(offer.element()).headers()
                 : Envelope.NONE.headers();
-        Set<UUID> unmatched =
-                publication instanceof QueueAction.OfferWith offer ? offer.unmatched() : Collections.emptySet();
-        List<QueueState> matching = new ArrayList<>(subscriptions);
-        matching.removeIf(subscription -> !Publications.matches(subscription, headers, unmatched));
-        return matching;
+    }
+
+    private static Set<UUID> unmatched(QueueAction.Adding publication) {
+        return publication instanceof QueueAction.OfferWith offer ? offer.unmatched() : Collections.emptySet();
     }
 }

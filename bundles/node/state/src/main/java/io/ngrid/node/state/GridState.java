@@ -264,7 +264,12 @@ public record GridState(
 
     /** The subscriptions of a topic, by its qualified name, in alphabetical order. Empty for any other name. */
     public List<QueueState> subscriptionsOf(String topic) {
-        return subscriptions.of(topic, queues);
+        return Subscriptions.lookUp(subscriptions.names(topic), queues);
+    }
+
+    /** Like {@link #subscriptionsOf}, but only those with a selector. It does not visit those with conditions on headers. */
+    public List<QueueState> subscriptionsWithSelectors(String topic) {
+        return Subscriptions.lookUp(subscriptions.withSelectors(topic), queues);
     }
 
     public @Nullable MapState map(String name) {

@@ -40,9 +40,8 @@ public final class Publications {
         this.now = now;
     }
 
-    /** Whether a publication with the given headers and unmatched selectors enters a subscription. */
-    public static boolean matches(QueueState subscription, Map<String, String> headers, Set<UUID> unmatched) {
-        HeaderFilter filter = subscription.settings().deliveries().filter();
+    /** Whether a publication with the given headers and unmatched selectors enters a subscription that has this filter. */
+    static boolean matches(@Nullable HeaderFilter filter, Map<String, String> headers, Set<UUID> unmatched) {
         if (filter == null) {
             return true;
         }
@@ -101,9 +100,7 @@ public final class Publications {
     }
 
     private List<QueueState> matching(QueueState topic, Map<String, String> headers, Set<UUID> unmatched) {
-        List<QueueState> matching = execution.subscriptions(topic.settings().name());
-        matching.removeIf(subscription -> !matches(subscription, headers, unmatched));
-        return matching;
+        return execution.subscriptions(topic.settings().name(), headers, unmatched);
     }
 
     private QueueState published(QueueState topic, int count, List<QueueState> reached) {

@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.node.state.queue.QueueState;
 import io.vavr.collection.HashMap;
@@ -9,37 +11,49 @@ import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues that subscribe to each topic [Q36]. Immutable.
+ * The queues that subscribe to each topic [Q36]. Immutable. It is derived from their settings, and never stored.
  *
  * @param byTopic their names in alphabetical order, by the qualified name of the topic, which need not exist
+ * @param filters their filters, with the same keys
  */
-public record Subscriptions(Map<String, Set<String>> byTopic) {
-    static final Subscriptions NONE = new Subscriptions(HashMap.empty());
+public record Subscriptions(Map<String, Set<String>> byTopic, Map<String, FilterIndex> filters) {
+    static final Subscriptions NONE = new Subscriptions(HashMap.empty(), HashMap.empty());
 
     /** Accounts for a change of a queue. A null argument means that it was created or deleted. */
     Subscriptions changed(@Nullable QueueState before, @Nullable QueueState after) {
-        String from = before == null ? null : before.settings().deliveries().topic();
-        String to = after == null ? null : after.settings().deliveries().topic();
-        if (Objects.equals(from, to)) {
+        DeliverySettings from =
+                before == null ? DeliverySettings.UNSET : before.settings().deliveries();
+        DeliverySettings to =
+                after == null ? DeliverySettings.UNSET : after.settings().deliveries();
+        if (Objects.equals(from.topic(), to.topic()) && Objects.equals(from.filter(), to.filter())) {
             return this;
         }
-        Subscriptions rest = before == null || from == null
-                ? this
-                : with(
-                        Names.ofTopic(from),
-                        names(Names.ofTopic(from)).remove(before.settings().name()));
-        return after == null || to == null
-                ? rest
-                : rest.with(
-                        Names.ofTopic(to),
-                        names(Names.ofTopic(to)).add(after.settings().name()));
+        Subscriptions rest = before == null ? this : changed(before.settings().name(), from, false);
+        return after == null ? rest : rest.changed(after.settings().name(), to, true);
     }
 
-    private Subscriptions with(String topic, Set<String> names) {
-        return new Subscriptions(names.isEmpty() ? byTopic.remove(topic) : byTopic.put(topic, names));
+    private Subscriptions changed(String name, DeliverySettings settings, boolean added) {
+        String subscribed = settings.topic();
+        if (subscribed == null) {
+            return this;
+        }
+        String topic = Names.ofTopic(subscribed);
+        Set<String> names = added ? names(topic).add(name) : names(topic).remove(name);
+        if (names.isEmpty()) {
+            return new Subscriptions(byTopic.remove(topic), filters.remove(topic));
+        }
+        FilterIndex.Member member =
+                new FilterIndex.Member(name, Objects.requireNonNullElse(settings.filter(), HeaderFilter.ALL));
+        FilterIndex index = added ? index(topic).with(member) : index(topic).without(member);
+        return new Subscriptions(byTopic.put(topic, names), filters.put(topic, index));
+    }
+
+    private FilterIndex index(String topic) {
+        return filters.getOrElse(topic, FilterIndex.EMPTY);
     }
 
     /** The names of the subscriptions of a topic, by its qualified name. */
@@ -47,9 +61,25 @@ public record Subscriptions(Map<String, Set<String>> byTopic) {
         return byTopic.getOrElse(topic, TreeSet.empty());
     }
 
-    List<QueueState> of(String topic, Map<String, QueueState> queues) {
+    /** The names of those that a publication enters, in alphabetical order. */
+    List<String> matching(String topic, java.util.Map<String, String> headers, java.util.Set<UUID> unmatched) {
+        return index(topic).matching(headers, unmatched);
+    }
+
+    /** The names of those that have a selector, in alphabetical order. */
+    List<String> withSelectors(String topic) {
+        List<String> names = new ArrayList<>();
+        for (FilterIndex.Member member : index(topic).members()) {
+            if (member.filter().selector().isPresent()) {
+                names.add(member.name());
+            }
+        }
+        return names;
+    }
+
+    static List<QueueState> lookUp(Iterable<String> names, Map<String, QueueState> queues) {
         List<QueueState> found = new ArrayList<>();
-        names(topic).forEach(name -> found.add(queues.get(name).get()));
+        names.forEach(name -> found.add(queues.get(name).get()));
         return found;
     }
 }
