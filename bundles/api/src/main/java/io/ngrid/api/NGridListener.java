@@ -1,5 +1,6 @@
 package io.ngrid.api;
 
+import java.util.Set;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -16,4 +17,16 @@ public interface NGridListener {
      * @param node the node that changed
      */
     void changed(NGridNode node);
+
+    /**
+     * Called instead of {@link #changed} if only some queues, topics or maps were created, reconfigured or deleted. By
+     * default, it calls that method. Override it to avoid listing all of them.
+     *
+     * @param node the node that changed
+     * @param names the names of those queues and maps, and the {@linkplain Names#ofTopic qualified names} of those topics
+     * @since 1.12
+     */
+    default void catalogChanged(NGridNode node, Set<String> names) {
+        changed(node);
+    }
 }

@@ -302,6 +302,17 @@ public interface NGridNode extends AutoCloseable {
     Optional<QueueSettings> queueSettings(String name);
 
     /**
+     * Returns the settings of one map, as far as this node knows. Does not block.
+     *
+     * @param name the name of a map
+     * @return the settings; empty if this node does not know the map
+     * @since 1.12
+     */
+    default Optional<MapSettings> mapSettings(String name) {
+        return maps().stream().filter(map -> map.name().equals(name)).findAny();
+    }
+
+    /**
      * Blocks until this node has applied every write that was acknowledged before the call. Methods that answer
      * locally, such as {@link #queueSettings}, then reflect those writes.
      *

@@ -9,11 +9,18 @@ import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.slf4j.Logger;
@@ -32,6 +39,13 @@ final class GridObjects<S> {
     private final Runnable refresh;
     private final RefusedFiles refused;
     private final Map<String, GridObject<S>> objects = new ConcurrentSkipListMap<>();
+
+    /** The objects whose files have ever named each topic. */
+    private final Map<String, Set<GridObject<S>>> byTopic = new ConcurrentHashMap<>();
+
+    private final NavigableSet<String> outdated = new ConcurrentSkipListSet<>();
+    private final AtomicBoolean allOutdated = new AtomicBoolean(true);
+    private @Nullable NGridNode refreshedFrom;
     private final AtomicBoolean retryPending = new AtomicBoolean();
     private final AtomicBoolean recheckPending = new AtomicBoolean();
     private volatile @Nullable GridObjects<?> similar;
@@ -60,9 +74,16 @@ final class GridObjects<S> {
     Runnable declare(FileVersion<S> version) {
         GridObject<S> object = object(kind.name(version.settings()));
         object.declare(version);
+        String topic = kind.topic(version.settings());
+        if (topic != null) {
+            byTopic.computeIfAbsent(topic, name -> ConcurrentHashMap.newKeySet())
+                    .add(object);
+        }
+        invalidate(object.name());
         refresh.run();
         return () -> {
             object.retract(version);
+            invalidate(object.name());
             refresh.run();
         };
     }
@@ -85,7 +106,7 @@ final class GridObjects<S> {
 
     /** Whether a declared topic or subscription has yet to be created. */
     boolean awaitsTopic() {
-        return objects.values().stream().anyMatch(GridObject::awaitsTopic);
+        return byTopic.values().stream().flatMap(Set::stream).anyMatch(GridObject::awaitsTopic);
     }
 
     /** Returns the object with this name, whether or not it has been declared. */
@@ -110,29 +131,80 @@ final class GridObjects<S> {
                 : "";
     }
 
+    /** Makes the next refresh visit the object with this name, if there is one here or in the cluster. */
+    void invalidate(String name) {
+        outdated.add(name);
+    }
+
+    /** Makes the next refresh visit all objects. */
+    void invalidateAll() {
+        allOutdated.set(true);
+    }
+
+    /** Makes the next refresh visit the objects whose files name a topic, because they may take its settings. */
+    void invalidateSubscribers(String topic) {
+        byTopic.getOrDefault(topic, Set.of()).forEach(object -> invalidate(object.name()));
+    }
+
     /**
-     * Reconciles with the files and the cluster: creates objects, and registers and unregisters services. Always called
-     * on the same thread.
+     * Reconciles the outdated objects with the files and the cluster: creates them, and registers and unregisters their
+     * services. Always called on the same thread.
+     *
+     * @return the names of the visited objects
      */
-    void refresh(BundleContext context, CurrentNode nodes) {
+    Set<String> refresh(BundleContext context, CurrentNode nodes) {
         NGridNode node = nodes.get();
-        Map<String, S> listed = new HashMap<>();
-        objects.values().forEach(GridObject::complete);
-        if (node != null) {
-            kind.list(node).forEach(settings -> listed.put(kind.name(settings), settings));
+        boolean canServe = node != null && node.canServe(); // a node does not notify its listeners of this
+        boolean all = allOutdated.getAndSet(false) || node != refreshedFrom || canServe != serving;
+        refreshedFrom = node;
+        try {
+            Set<String> names = new TreeSet<>();
+            for (String name; (name = outdated.pollFirst()) != null; ) {
+                names.add(name);
+            }
+            Map<String, S> listed = node == null ? Map.of() : list(node, all ? null : names);
             listed.keySet().forEach(this::object);
-            objects.values().forEach(object -> object.refreshFrom(node, listed.get(object.name())));
+            List<GridObject<S>> visited = all
+                    ? List.copyOf(objects.values())
+                    : names.stream().map(objects::get).filter(Objects::nonNull).toList();
+            visited.forEach(GridObject::complete);
+            if (node != null) {
+                visited.forEach(object -> object.refreshFrom(node, listed.get(object.name())));
+            }
+            serving = canServe;
+            reconcile(visited, listed, node, context, nodes);
+            return visited.stream().map(GridObject::name).collect(Collectors.toSet());
+        } catch (RuntimeException | Error e) {
+            invalidateAll();
+            throw e;
         }
-        serving = node != null && node.canServe();
-        for (GridObject<S> object : objects.values()) { // before a registration lets a component make its first call
+    }
+
+    /** Returns a node's settings by name, for some names or for all. */
+    private Map<String, S> list(NGridNode node, @Nullable Set<String> names) {
+        List<S> found = names == null
+                ? kind.list(node)
+                : names.stream()
+                        .flatMap(name -> Stream.ofNullable(kind.find(node, name)))
+                        .toList();
+        return found.stream().collect(Collectors.toMap(kind::name, settings -> settings));
+    }
+
+    private void reconcile(
+            List<GridObject<S>> visited,
+            Map<String, S> listed,
+            @Nullable NGridNode node,
+            BundleContext context,
+            CurrentNode nodes) {
+        for (GridObject<S> object : visited) { // before a registration lets a component make its first call
             if (node == null) {
                 object.withdraw();
             } else {
                 object.declareTo(node, listed.get(object.name()));
             }
         }
-        objects.values().forEach(this::reportConflict); // first, because a registration may wait for the cluster
-        for (GridObject<S> object : objects.values()) {
+        visited.forEach(this::reportConflict); // first, because a registration may wait for the cluster
+        for (GridObject<S> object : visited) {
             if (node == null) {
                 object.resetProposal();
             } else {
@@ -172,7 +244,7 @@ final class GridObjects<S> {
         proposals.submit(() -> {
             try {
                 if (kind.topic(settings) != null && listed == null && !isStillMissing(object, node)) {
-                    object.resetProposal();
+                    proposeAgain(object);
                     retryLater();
                     return;
                 }
@@ -180,7 +252,7 @@ final class GridObjects<S> {
                 kind.create(node instanceof BundleAware aware ? aware.forBundle("") : node, settings);
                 S created = kind.find(node, object.name());
                 if (!settings.equals(created)) { // not applied locally yet, or changed since
-                    object.resetProposal();
+                    proposeAgain(object);
                     recheckLater();
                 }
             } catch (ConfigurationException e) {
@@ -199,10 +271,15 @@ final class GridObjects<S> {
                 refuse(object, e);
             } catch (NGridException e) {
                 LOG.debug("{} {} is not created yet: {}", kind.label(), object.name(), e.getMessage());
-                object.resetProposal();
+                proposeAgain(object);
                 retryLater();
             }
         });
+    }
+
+    private void proposeAgain(GridObject<S> object) {
+        object.resetProposal();
+        invalidate(object.name());
     }
 
     /** A restarted node learns late of recent creations. Proposing one again with other settings would be rejected. */
@@ -216,6 +293,7 @@ final class GridObjects<S> {
 
     private void refuse(GridObject<S> object, NGridException rejection) {
         object.refused(String.valueOf(rejection.getMessage()));
+        invalidate(object.name()); // any change may remove the obstacle
         reportConflict(object);
         recheckLater();
     }

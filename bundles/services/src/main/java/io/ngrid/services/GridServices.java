@@ -4,6 +4,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.api.consumer.BundleAware;
@@ -53,7 +54,26 @@ public final class GridServices {
     private final CurrentNode nodes = new CurrentNode();
     private final ProposalExecutor proposals = new ProposalExecutor();
     private final AtomicBoolean refreshPending = new AtomicBoolean();
-    private final NGridListener listener = node -> refresh();
+    private final AtomicBoolean nodeChanged = new AtomicBoolean();
+    private final NGridListener listener = new NGridListener() {
+        @Override
+        public void changed(NGridNode node) {
+            refreshAll();
+        }
+
+        @Override
+        public void catalogChanged(NGridNode node, Set<String> names) {
+            for (String name : names) {
+                if (Names.isTopic(name)) {
+                    topics.invalidate(Names.unqualified(name));
+                } else {
+                    queues.invalidate(name);
+                    maps.invalidate(name);
+                }
+            }
+            refresh();
+        }
+    };
     private final GridObjects<QueueSettings> queues;
     private final Set<TopicConsumer> subscribers = ConcurrentHashMap.newKeySet();
     private final GridObjects<TopicSettings> topics;
@@ -126,7 +146,7 @@ public final class GridServices {
         return topics;
     }
 
-    /** The running listener services that name a topic. They are notified of each change. */
+    /** The running listener services that name a topic. They are notified of the changes that concern them. */
     Set<TopicConsumer> subscribers() {
         return subscribers;
     }
@@ -166,7 +186,7 @@ public final class GridServices {
         if (node instanceof BundleAware aware) {
             aware.reportProblems(() -> problems.check(System.nanoTime()));
         }
-        refresh();
+        refreshAll();
     }
 
     void updatedNode(NGridNode node, Map<String, ?> properties) {
@@ -188,22 +208,35 @@ public final class GridServices {
         if (node instanceof BundleAware aware) {
             aware.reportProblems(List::of);
         }
-        refresh();
+        refreshAll();
     }
 
     private static @Nullable Duration operationTimeout(Map<String, ?> properties) {
         return properties.get(OPERATION_TIMEOUT) instanceof Long millis ? Duration.ofMillis(millis) : null;
     }
 
-    /** Coalesces notifications, so that at most one refresh is pending. */
+    private void refreshAll() {
+        topics.invalidateAll();
+        queues.invalidateAll();
+        maps.invalidateAll();
+        nodeChanged.set(true);
+        refresh();
+    }
+
+    /** Visits the outdated objects. Coalesces notifications, so that at most one refresh is pending. */
     void refresh() {
         if (refreshPending.compareAndSet(false, true)) {
             registrar.execute(() -> {
                 refreshPending.set(false);
-                topics.refresh(context, nodes); // first, so that a topic's codec prevails over a subscription's
-                queues.refresh(context, nodes);
-                maps.refresh(context, nodes);
-                subscribers.forEach(TopicConsumer::wakeUp);
+                boolean wakesAll = nodeChanged.getAndSet(false);
+                // First, so that a topic's codec prevails over a subscription's.
+                Set<String> visitedTopics = topics.refresh(context, nodes);
+                visitedTopics.forEach(queues::invalidateSubscribers);
+                Set<String> visitedQueues = queues.refresh(context, nodes);
+                var unused = maps.refresh(context, nodes);
+                subscribers.stream()
+                        .filter(subscriber -> wakesAll || subscriber.dependsOn(visitedTopics, visitedQueues))
+                        .forEach(TopicConsumer::wakeUp);
                 Runnable check = listenerCheck;
                 if (check != null) {
                     check.run();

@@ -9,6 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
@@ -75,13 +76,8 @@ abstract class ObjectKind<S> {
     /** Returns the settings of all objects of this kind that the node knows. */
     abstract List<S> list(NGridNode node);
 
-    /** Returns the node's settings for one object, or null. It searches the whole list. */
-    final @Nullable S find(NGridNode node, String name) {
-        return list(node).stream()
-                .filter(settings -> name(settings).equals(name))
-                .findAny()
-                .orElse(null);
-    }
+    /** Returns the node's settings for one object, or null. */
+    abstract @Nullable S find(NGridNode node, String name);
 
     /**
      * Merges the settings of a file with those of the cluster. The result has the cluster's values, and the file may
@@ -208,6 +204,14 @@ abstract class ObjectKind<S> {
         }
 
         @Override
+        @Nullable
+        QueueSettings find(NGridNode node, String name) {
+            return Names.isTopic(name) || Names.isTemporary(name)
+                    ? null
+                    : node.queueSettings(name).orElse(null);
+        }
+
+        @Override
         Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, CodecSource codecs) {
             return node.queue(stored(settings), codec(0, settings, file, codecs));
         }
@@ -257,6 +261,14 @@ abstract class ObjectKind<S> {
         }
 
         @Override
+        @Nullable
+        TopicSettings find(NGridNode node, String name) {
+            return node.queueSettings(Names.ofTopic(name))
+                    .map(Topics::fromQueue)
+                    .orElse(null);
+        }
+
+        @Override
         Object open(NGridNode node, TopicSettings settings, @Nullable TopicSettings file, CodecSource codecs) {
             return node.topic(stored(settings), codec(0, settings, file, codecs));
         }
@@ -289,6 +301,12 @@ abstract class ObjectKind<S> {
         @Override
         List<MapSettings> list(NGridNode node) {
             return node.maps();
+        }
+
+        @Override
+        @Nullable
+        MapSettings find(NGridNode node, String name) {
+            return node.mapSettings(name).orElse(null);
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.settings.ListenerSettings;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +43,9 @@ final class TopicConsumer implements QueueConsumer {
     private volatile ConsumerSettings settings;
     private volatile boolean attempted;
     private volatile @Nullable DistributedQueue<Object> consumed;
+
+    /** The name of its queue; null during an attempt to subscribe, and after a failed one. */
+    private volatile @Nullable String subscribedQueue;
 
     /** Held while a consumer starts, which can wait for a node, so that a close does not miss it. */
     private final ReentrantLock starting = new ReentrantLock();
@@ -129,6 +133,12 @@ final class TopicConsumer implements QueueConsumer {
         wakeUps.release();
     }
 
+    /** Whether a change of these objects may concern it. While it has no subscription, any change may remove the obstacle. */
+    boolean dependsOn(Set<String> topics, Set<String> queues) {
+        String queue = subscribedQueue;
+        return queue == null || queues.contains(queue) || topics.contains(subscription.topic());
+    }
+
     private void run() {
         while (!isClosed()) {
             try {
@@ -155,6 +165,7 @@ final class TopicConsumer implements QueueConsumer {
 
     /** Returns false if it must be repeated. */
     private boolean reconcile() {
+        subscribedQueue = null;
         NGridNode node = grid.nodes().get();
         if (node == null || !node.canServe()) {
             retrySeconds = 1; // a node does not notify its listeners when the leader begins to accept writes
@@ -165,6 +176,7 @@ final class TopicConsumer implements QueueConsumer {
                 CurrentNode.awaitCatalog(node);
             }
             DistributedQueue<Object> queue = subscription.ensure(node);
+            String name = queue.name();
             report.set(null);
             ConsumerSettings wanted = settings;
             if (queue != consumed || !wanted.equals(startedWith)) {
@@ -172,6 +184,7 @@ final class TopicConsumer implements QueueConsumer {
             }
             loggedProblem = null;
             retrySeconds = 0;
+            subscribedQueue = name;
             return true;
         } catch (RuntimeException | LinkageError e) {
             // Compares without numbers, because a message may contain the time that a call has waited.

@@ -110,6 +110,7 @@ class DeclaredFilesTest {
                         + " ngrid:queue-set --classes com.acme.Parcel parcels");
 
         node.queues.set(0, QueueSettings.of("parcels", "kryo").withClasses(List.of("com.acme.Parcel")));
+        queues.invalidate("parcels");
         queues.refresh(context(), nodes);
         assertThat(refused).isEmpty();
     }

@@ -103,6 +103,11 @@ final class FakeNode implements PartialNode {
     }
 
     @Override
+    public Optional<QueueSettings> queueSettings(String name) {
+        return queues.stream().filter(queue -> queue.name().equals(name)).findAny();
+    }
+
+    @Override
     public List<MapSettings> maps() {
         return List.of();
     }

@@ -78,7 +78,7 @@ class GridObjectsTest {
         refresh();
 
         assertThat(services).hasSize(100);
-        assertThat(node.listings).hasValue(2);
+        assertThat(node.listings).hasValue(1);
     }
 
     @Test
@@ -114,6 +114,7 @@ class GridObjectsTest {
         refresh();
         assertThat(node.calls).as("attempts to create it").hasSize(2);
         node.queues.add(orders);
+        queues.invalidate("orders");
         refresh();
         assertThat(services).doesNotContain("orders.cfg: the limit is 3");
     }

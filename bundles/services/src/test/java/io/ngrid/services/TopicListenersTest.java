@@ -11,6 +11,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Durability;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OverloadedException;
@@ -25,10 +26,12 @@ import io.ngrid.testlog.LogCapture;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -516,6 +519,8 @@ class TopicListenersTest {
                 current.set(true);
             } else if (method.getName().equals("queues") && !current.get()) {
                 return List.of();
+            } else if (method.getName().equals("queueSettings") && args[0].equals("orders.late") && !current.get()) {
+                return Optional.empty();
             }
             try {
                 return method.invoke(node, args);
@@ -535,6 +540,62 @@ class TopicListenersTest {
         assertThat(log.text().lines().filter(line -> line.contains("orders.late") && line.contains("WARN")))
                 .isEmpty();
         assertThat(((NodeView) node).events()).allMatch(event -> event.succeeded());
+    }
+
+    /** A visit of an object reads the node's name for its service, and a listener's attempt asks whether the node can serve. */
+    @Test
+    void aDeclarationOrDeletionVisitsOnlyItsOwnObjects() throws Exception {
+        openNode();
+        node.createTopic(TopicSettings.of("orders", "string"));
+        for (int i = 0; i < 200; i++) {
+            node.createQueue(QueueSettings.of("stored-" + i, "string"));
+            node.createMap(MapSettings.of("stored-" + i, "string", "string"));
+        }
+        Map<String, Integer> calls = new ConcurrentHashMap<>();
+        Class<?>[] types = {NGridNode.class, BundleAware.class};
+        Object counting = Proxy.newProxyInstance(getClass().getClassLoader(), types, (self, method, args) -> {
+            calls.merge(method.getName(), 1, Integer::sum);
+            try {
+                return method.invoke(node, args);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+        ((BundleAware) node).awaitCatalog();
+        grid.bindNode((NGridNode) counting, Map.of());
+        for (int i = 0; i < 50; i++) {
+            var unused = new Probe(Map.of("ngrid.subscription", "s" + i));
+        }
+        await().atMost(Timeouts.HANG).until(() -> topic().subscriptions().size() == 50);
+        node.createQueue(QueueSettings.of("last", "string"));
+        await().atMost(Timeouts.HANG).until(() -> isRegistered("ngrid.queue", "last"));
+        calls.clear();
+
+        for (int i = 0; i < 10; i++) {
+            String name = "new-" + i;
+            grid.queues().declare(file(QueueSettings.of(name, "string"), name + ".cfg"));
+            grid.maps().declare(file(MapSettings.of(name, "string", "string"), name + ".cfg"));
+            grid.topics().declare(file(TopicSettings.of(name, "string"), name + ".cfg"));
+            node.deleteQueue("stored-" + i, true);
+            String deleted = "stored-" + i;
+            await().atMost(Timeouts.HANG)
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> isRegistered("ngrid.queue", name + ".dlq")
+                            && grid.maps().object(name).clusterSettings() != null
+                            && grid.topics().object(name).clusterSettings() != null
+                            && !isRegistered("ngrid.queue", deleted));
+        }
+
+        assertThat(calls).doesNotContainKeys("queues", "topics", "maps");
+        assertThat(calls.get("id")).isLessThan(200);
+        assertThat(calls.get("canServe")).isLessThan(500);
+    }
+
+    private boolean isRegistered(String property, String name) {
+        return services.stream()
+                .map(String::valueOf)
+                .anyMatch(text ->
+                        text.contains(property + "=" + name + ",") || text.contains(property + "=" + name + "}"));
     }
 
     /** Services before 1.9 call {@code catchUp} in the same places, which throws on a node that lags. */

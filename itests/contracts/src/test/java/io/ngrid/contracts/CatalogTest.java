@@ -108,7 +108,7 @@ class CatalogTest extends Contract {
         assertThat(queue).isEmpty();
     }
 
-    @Case(node = "createMap(MapSettings) changeMap(MapSettings)")
+    @Case(node = "createMap(MapSettings) changeMap(MapSettings) mapSettings(String)")
     void mapChangesItsCodecsOnlyWhileEmpty() {
         MapSettings settings = MapSettings.of(name, "string", "string");
         MapSettings bytes = MapSettings.of(name, "string", "bytes");
@@ -121,6 +121,8 @@ class CatalogTest extends Contract {
         node.changeMap(settings.withTtl(HOUR));
         node.catchUp();
         assertThat(node.maps()).containsExactly(settings.withTtl(HOUR));
+        assertThat(node.mapSettings(name)).contains(settings.withTtl(HOUR));
+        assertThat(node.mapSettings("other")).isEmpty();
         map.clear();
         node.changeMap(bytes);
         node.catchUp();

@@ -10,7 +10,7 @@ final class LocalMethods {
     static final Set<String> READS = union(
             Api.NODE.signatures("""
                     state() canServe() reason() leader() epoch() members() featureLevel()
-                    queues() topics() maps() queueSettings(String)"""), Api.TOPIC.signatures("subscriptions()"), Api.MAP.signatures("getLocal(Object)"));
+                    queues() topics() maps() queueSettings(String) mapSettings(String)"""), Api.TOPIC.signatures("subscriptions()"), Api.MAP.signatures("getLocal(Object)"));
 
     /** They start something that waits for the cluster in the background, or do not depend on it. */
     static final Set<String> OTHERS = union(

@@ -264,6 +264,11 @@ class NodeHandle implements NGridNode, GatewayHost {
     }
 
     @Override
+    public Optional<MapSettings> mapSettings(String name) {
+        return parts.engine.map(name);
+    }
+
+    @Override
     public final void catchUp() { // final, because BundleAware has a method with the same signature
         awaitAcknowledged();
     }

@@ -172,7 +172,7 @@ final class NodeParts implements ScheduledBackups.Host {
     }
 
     private void statusChanged() {
-        listeners.changed();
+        listeners.changed(engine.changes().take());
         if (started) {
             management.statusChanged();
         }

@@ -150,7 +150,7 @@ final class GroupSupervisor implements GroupHost {
                 transport == null ? List.of() : transport.peers(),
                 node.proxy(),
                 node.published.state());
-        node.published.publish(status, Figures.of(node.group()), node.status.catalogVersion());
+        node.published.publish(status, Figures.of(node.group()), node.status.takeCatalogChanges());
         return status;
     }
 

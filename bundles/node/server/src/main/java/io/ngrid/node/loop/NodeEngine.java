@@ -16,6 +16,7 @@ import io.ngrid.node.client.session.PendingCall;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
+import io.ngrid.node.loop.status.CatalogChanges;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
@@ -397,6 +398,16 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     /** The settings of a queue that this node knows, even while it has no state. */
     public Optional<QueueSettings> queue(String name) {
         return node.published.queue(name);
+    }
+
+    /** The settings of a map, if this node knows it. */
+    public Optional<MapSettings> map(String name) {
+        return node.published.map(name);
+    }
+
+    /** What has changed since the listener last took it. */
+    public CatalogChanges changes() {
+        return node.published.changes;
     }
 
     /** The data directory of a started node, only for reading its space. */

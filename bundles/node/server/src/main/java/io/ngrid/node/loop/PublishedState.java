@@ -5,6 +5,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.loop.status.CatalogChanges;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +39,12 @@ final class PublishedState {
 
     final MapWatch watch;
     final StateWatch stateWatch;
+    final CatalogChanges changes = new CatalogChanges();
     private final Runnable notifyListeners;
     private volatile @Nullable GridState state;
     private volatile int level;
     private volatile @Nullable NodeStatus status;
     private volatile Map<Figure, Long> figures = Map.of();
-    private long catalogVersion;
 
     // The queues and maps of a released state. Without them, their OSGi services would be unregistered until it is
     // loaded again.
@@ -123,13 +125,14 @@ final class PublishedState {
         trust(Distrust.DIVIDED);
     }
 
-    /** @param catalog see {@link StatusBuilder#catalogVersion} */
-    void publish(NodeStatus next, Map<Figure, Long> measured, long catalog) {
+    /** @param catalog see {@link StatusBuilder#takeCatalogChanges} */
+    void publish(NodeStatus next, Map<Figure, Long> measured, @Nullable Set<String> catalog) {
         NodeStatus previous = status;
         figures = measured;
         status = next;
-        if (previous == null || catalog != catalogVersion || StatusBuilder.isSignificantChange(previous, next)) {
-            catalogVersion = catalog;
+        Set<String> changed = previous == null || StatusBuilder.isSignificantChange(previous, next) ? null : catalog;
+        if (changed == null || !changed.isEmpty()) {
+            changes.add(changed);
             notifyListeners.run();
         }
     }
@@ -169,6 +172,13 @@ final class PublishedState {
         return current == null
                 ? Optional.ofNullable(releasedQueues.get(name))
                 : Optional.ofNullable(current.queue(name)).map(QueueState::settings);
+    }
+
+    Optional<MapSettings> map(String name) {
+        GridState current = state;
+        return current == null
+                ? releasedMaps.stream().filter(map -> map.name().equals(name)).findAny()
+                : Optional.ofNullable(current.map(name)).map(MapState::settings);
     }
 
     List<MapSettings> maps() {

@@ -6,6 +6,7 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeState;
@@ -16,6 +17,7 @@ import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,7 +28,32 @@ public record Catalog(NodeView view) {
     public QueueSettings queue(String name) {
         return Names.isTemporary(name)
                 ? temporary(name)
-                : find("queue", name, queues(), QueueSettings::name, () -> namesakeTopic(name));
+                : findQueue(name)
+                        .orElseGet(() -> find(
+                                "queue",
+                                name,
+                                view.managedNode().queues(),
+                                QueueSettings::name,
+                                () -> namesakeTopic(name)));
+    }
+
+    /** Looks up a durable queue, without listing the others. */
+    public Optional<QueueSettings> findQueue(String name) {
+        return current().queueSettings(name).filter(queue -> !Names.isTopic(name) && !Names.isTemporary(name));
+    }
+
+    public boolean hasTopic(String name) {
+        return current().queueSettings(Names.ofTopic(name)).isPresent();
+    }
+
+    public boolean hasMap(String name) {
+        return current().mapSettings(name).isPresent();
+    }
+
+    /** Returns the node once it knows every acknowledged change. */
+    private NGridNode current() {
+        view.statusNow();
+        return view.managedNode();
     }
 
     private QueueSettings temporary(String name) {
@@ -57,8 +84,7 @@ public record Catalog(NodeView view) {
     }
 
     public List<TopicSettings> topics() {
-        view.statusNow();
-        return view.managedNode().topics();
+        return current().topics();
     }
 
     public MapSettings map(String name) {
@@ -66,13 +92,11 @@ public record Catalog(NodeView view) {
     }
 
     public List<QueueSettings> queues() {
-        view.statusNow();
-        return view.managedNode().queues();
+        return current().queues();
     }
 
     public List<MapSettings> maps() {
-        view.statusNow();
-        return view.managedNode().maps();
+        return current().maps();
     }
 
     public DistributedQueue<byte[]> open(QueueSettings settings) {

@@ -65,7 +65,7 @@ public final class MapService implements MapOperations {
                     requireEditable(map);
                     MapSettings wanted = SettingsText.apply(MAP, settings, MAP.defaults(map));
                     return lock.run(() -> {
-                        if (catalog.maps().stream().anyMatch(each -> each.name().equals(map))) {
+                        if (catalog.hasMap(map)) {
                             SettingsText.requireSame(MAP, settings(map), wanted, settings);
                             return Simple.EXISTS;
                         }

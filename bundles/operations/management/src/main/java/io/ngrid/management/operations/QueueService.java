@@ -72,7 +72,7 @@ public final class QueueService implements QueueOperations {
     ChangeResult createUnaudited(String queue, Map<String, String> settings) {
         QueueSettings wanted = SettingsText.apply(QUEUE, settings, QUEUE.defaults(Names.check("queue", queue)));
         return lock.run(() -> {
-            if (catalog.queues().stream().anyMatch(each -> each.name().equals(queue))) {
+            if (catalog.findQueue(queue).isPresent()) {
                 SettingsText.requireSame(QUEUE, settings(queue), wanted, settings);
                 return Simple.EXISTS;
             }

@@ -57,8 +57,7 @@ public final class TopicService implements TopicOperations {
                 () -> {
                     TopicSettings wanted = SettingsText.apply(TOPIC, settings, TOPIC.defaults(topic));
                     return lock.run(() -> {
-                        if (catalog.topics().stream()
-                                .anyMatch(each -> each.name().equals(topic))) {
+                        if (catalog.hasTopic(topic)) {
                             SettingsText.requireSame(TOPIC, settings(topic), wanted, settings);
                             return Simple.EXISTS;
                         }

@@ -21,7 +21,9 @@ final class CatalogTracker {
     private @Nullable GridState last;
 
     private QueueRates rates;
-    private long version;
+
+    /** The queues, topics and maps that were created or deleted, or whose settings have changed. Temporary queues do not count. */
+    final CatalogChanges changes = new CatalogChanges();
 
     CatalogTracker(long nowNanos) {
         rates = QueueRates.since(nowNanos);
@@ -40,11 +42,11 @@ final class CatalogTracker {
         GridState before = last;
         if (before == null) {
             rates = QueueRates.since(nowNanos);
-            version++;
+            changes.add(null);
         } else {
             rates = rates.until(nowNanos);
             withSources(state, changed.queues()).forEach(name -> compareQueue(name, before, state));
-            changed.maps().forEach(name -> compareMap(before.map(name), state.map(name)));
+            changed.maps().forEach(name -> compareMap(name, before.map(name), state.map(name)));
         }
         changed = new ChangedNames();
         last = state;
@@ -68,7 +70,7 @@ final class CatalogTracker {
         QueueState queue = after.queue(name);
         if (!Names.isTemporary(name)
                 && (old == null || queue == null || !old.settings().equals(queue.settings()))) {
-            version++;
+            changes.add(Set.of(name));
         }
         if (queue == null) {
             return;
@@ -85,18 +87,13 @@ final class CatalogTracker {
         }
     }
 
-    private void compareMap(@Nullable MapState old, @Nullable MapState map) {
+    private void compareMap(String name, @Nullable MapState old, @Nullable MapState map) {
         if (old == null || map == null || !old.settings().equals(map.settings())) {
-            version++;
+            changes.add(Set.of(name));
         }
     }
 
     QueueRates rates() {
         return rates;
-    }
-
-    /** Increases when a queue, topic or map is created or deleted, or its settings change. Temporary queues do not count. */
-    long version() {
-        return version;
     }
 }

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -130,9 +131,9 @@ public final class StatusBuilder {
         catalog.stateReplaced();
     }
 
-    /** Differs between two statuses if a queue or map was created or deleted in between, or its settings changed. */
-    public long catalogVersion() {
-        return catalog.version();
+    /** Returns the queues, topics and maps that the statuses since the previous call have found changed, or null if any may have. */
+    public @Nullable Set<String> takeCatalogChanges() {
+        return catalog.changes.take();
     }
 
     /** The latest time at which the next status is due. */

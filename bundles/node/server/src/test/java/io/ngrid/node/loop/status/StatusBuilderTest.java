@@ -94,21 +94,20 @@ class StatusBuilderTest {
         StatusBuilder builder = builder("h");
         GridState state = withClasses(List.of(List.of("a")));
         build(builder, "h", state);
-        long first = builder.catalogVersion();
+        assertThat(builder.takeCatalogChanges()).isNull();
 
         state = apply(builder, state, new MapAction.PutAll("m", List.of(new byte[1]), List.of(new byte[1])));
         assertThat(build(builder, "h", state).maps().get(0).size()).isEqualTo(1);
-        assertThat(builder.catalogVersion()).isEqualTo(first);
+        assertThat(builder.takeCatalogChanges()).isEmpty();
 
         MapSettings longer = new MapSettings("m", "string", List.of(), "kryo", List.of("a", "b"));
         state = apply(builder, state, new CatalogAction.CreateMap(longer));
         build(builder, "h", state);
-        long second = builder.catalogVersion();
-        assertThat(second).isGreaterThan(first);
+        assertThat(builder.takeCatalogChanges()).containsExactly("m");
 
         builder.stateReplaced();
         build(builder, "h", state);
-        assertThat(builder.catalogVersion()).isGreaterThan(second);
+        assertThat(builder.takeCatalogChanges()).isNull();
     }
 
     /** Every listener would otherwise read all queues for each of thousands of short-lived ones. */
@@ -124,7 +123,7 @@ class StatusBuilderTest {
                 .apply(new LogEntry(2, 1, 2, EntryKind.COMMAND, session))
                 .state();
         build(builder, "h", state);
-        long version = builder.catalogVersion();
+        assertThat(builder.takeCatalogChanges()).isNull();
 
         QueueSettings settings = QueueSettings.of("temporary:1", "string")
                 .withCapacity(1)
@@ -132,7 +131,7 @@ class StatusBuilderTest {
         state = apply(builder, state, 1, new CatalogAction.CreateTemporary(settings, 1_000_000_000L));
         assertThat(state.queue("temporary:1")).isNotNull();
         build(builder, "h", state);
-        assertThat(builder.catalogVersion()).isEqualTo(version);
+        assertThat(builder.takeCatalogChanges()).isEmpty();
     }
 
     private static GridState apply(StatusBuilder builder, GridState state, Action action) {
