@@ -59,7 +59,9 @@ public final class MoveBacklog {
     private static boolean run(Arguments arguments) throws JMSException {
         Path client = arguments.client();
         Broker broker = client == null ? new AmqpBroker(arguments.broker()) : new OwnClient(client, arguments.broker());
-        NGridConnectionFactory factory = new NGridConnectionFactory(arguments.nodes());
+        // Each send waits, so that an error names the message that NGrid has refused.
+        String nodes = arguments.nodes() + (arguments.nodes().contains("?") ? "&" : "?") + "jms.forceSyncSend=true";
+        NGridConnectionFactory factory = new NGridConnectionFactory(nodes);
         boolean complete = true;
         try (Connection ngrid = connect("NGrid", "NGRID", "AMQP 1.0", factory::createConnection);
                 Connection old = connect("the old broker", "BROKER", broker.protocol(), broker::connect)) {
