@@ -90,7 +90,7 @@ class JmsComponentTest {
     void aChangeThatDoesNotAffectTheFactoryKeepsIt() throws InterruptedException {
         component.bindLogins(logins);
         configure(Map.of("jakarta.name", "f", "roles", "a, b"));
-        configure(Map.of("jakarta.name", "f", "roles", "b; a", "name", "other", "jms.forceSyncSend", "TRUE"));
+        configure(Map.of("jakarta.name", "f", "roles", "b; a", "name", "other", "jms.validatePropertyNames", "FALSE"));
 
         assertThat(eventsUntilDeactivated()).containsExactly("+f", "-f");
     }
