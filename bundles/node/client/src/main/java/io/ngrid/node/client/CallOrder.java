@@ -1,13 +1,10 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.OverloadedException;
+import io.ngrid.node.client.HeldCalls.Call;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.callback.OutOfMemory;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -20,72 +17,18 @@ import org.jspecify.annotations.Nullable;
  * behind them, so that all are sent in call order [S1]. Other operations are not delayed. Thread-safe.
  */
 public final class CallOrder {
-    private static final class Entry {
-        final Operation<?, ?> operation;
-        final List<Object> keys;
-        final List<Prerequisite> prerequisites;
-        final @Nullable Runnable onUnknownName;
-
-        @Nullable
-        Entry next;
-
-        Entry(
-                Operation<?, ?> operation,
-                List<String> names,
-                List<Prerequisite> prerequisites,
-                @Nullable Runnable onUnknownName) {
-            this.operation = operation;
-            this.keys = new ArrayList<>(names);
-            this.keys.add(operation.caller());
-            this.prerequisites = prerequisites;
-            this.onUnknownName = onUnknownName;
-        }
-
-        boolean isReady() {
-            return prerequisites.stream().allMatch(Prerequisite::isDone);
-        }
-
-        /** Null unless a prerequisite has failed. */
-        @Nullable
-        Supplier<RuntimeException> failure() {
-            for (Prerequisite each : prerequisites) {
-                if (each.failure() != null) {
-                    return each.failure();
-                }
-            }
-            return null;
-        }
-
-        /** Throws an error only before it has sent anything. */
-        void sendOrFail() {
-            Supplier<RuntimeException> failure = failure();
-            if (failure == null) {
-                operation.send(onUnknownName);
-            } else {
-                operation.fail(failure.get());
-            }
-        }
-    }
-
-    // Guarded by this. The list is intrusive, so that changing it cannot run out of memory [D5].
-    // An entry is removed only after it is sent, so that no later operation overtakes it.
-    private volatile @Nullable Entry first;
-    private @Nullable Entry last;
-    private int count;
+    // Guarded by this.
+    private final HeldCalls held = new HeldCalls();
+    private volatile int count;
     private long bytes;
-
-    /** The threads and names behind which operations must wait. Null stands for all, after this set could not grow. */
-    private @Nullable Set<Object> heldKeys = new HashSet<>();
-
     private @Nullable Thread releasing;
-    private boolean releaseAgain;
 
     /** Completes at the end of the current or next release. It exists only if a caller waits for it. */
     private @Nullable CompletableFuture<Boolean> released;
 
     /** Whether every operation without a prerequisite would be sent immediately. */
     boolean isEmpty() {
-        return first == null;
+        return count == 0;
     }
 
     /** Sends an operation that is ordered only after the others of its thread. Flow control does not block it here. */
@@ -109,21 +52,23 @@ public final class CallOrder {
             operation.send(onUnknownName);
             return;
         }
-        Entry entry = new Entry(operation, names, prerequisites, onUnknownName);
-        if (mustWait(entry)) {
+        Call call = new Call(operation, names, prerequisites, onUnknownName);
+        if (mustWait(call)) {
             if (!names.isEmpty()) {
-                awaitIfBacklogged(client, entry);
+                awaitIfBacklogged(client, call);
             }
             awaitRelease(client, operation.remainingNanos());
             operation.defer();
         }
         boolean waits;
         synchronized (this) {
-            waits = mustWait(entry);
+            waits = mustWait(call);
             if (waits
                     && count < GridClient.MAX_PENDING_CALLS
                     && bytes + operation.bytes() <= GridClient.MAX_PENDING_BYTES) {
-                add(entry);
+                held.add(call);
+                count++;
+                bytes += operation.bytes();
                 return;
             }
         }
@@ -134,47 +79,42 @@ public final class CallOrder {
                                     + GridClient.MAX_PENDING_BYTES
                                     + " bytes, are already waiting for their queue or map to be created; retry when they have completed"));
         } else {
-            entry.sendOrFail();
+            sendOrFail(call);
         }
     }
 
-    private synchronized boolean mustWait(Entry entry) {
-        return !entry.isReady() || (!isEmpty() && (heldKeys == null || !Collections.disjoint(heldKeys, entry.keys)));
+    private synchronized boolean mustWait(Call call) {
+        return held.mustWait(call);
     }
 
-    private void add(Entry entry) {
-        Set<Object> keys = heldKeys;
-        if (last == null) {
-            first = entry;
+    /** Throws an error only before it has sent anything. */
+    private static void sendOrFail(Call call) {
+        Supplier<RuntimeException> failure = call.failure();
+        if (failure != null) {
+            call.operation.fail(failure.get());
+        } else if (call.hasPrerequisites() && call.operation.remainingNanos() <= 0) {
+            call.operation.fail(
+                    new OverloadedException(
+                            "not executed: the call's timeout has elapsed while it waited for the creation of a queue, topic or map. Retry the call, or raise operation.timeout"));
         } else {
-            last.next = entry;
-        }
-        last = entry;
-        count++;
-        bytes += entry.operation.bytes();
-        try {
-            if (keys != null) {
-                keys.addAll(entry.keys);
-            }
-        } catch (OutOfMemoryError e) {
-            heldKeys = null;
+            call.operation.send(call.onUnknownName);
         }
     }
 
     /** Blocks a caller as the node's admission would, because the held operations later bypass it [R8]. An interrupt ends the wait. */
-    private void awaitIfBacklogged(GridClient client, Entry entry) {
+    private void awaitIfBacklogged(GridClient client, Call call) {
         try {
             while (true) {
                 CompletableFuture<Boolean> progress;
                 long backlog;
                 synchronized (this) {
-                    if (isEmpty() || !mustWait(entry)) {
+                    if (isEmpty() || !mustWait(call)) {
                         return;
                     }
                     progress = released();
                     backlog = bytes + count * Request.OVERHEAD_BYTES;
                 }
-                if (!client.awaitBacklog(backlog, progress, entry.operation.remainingNanos())) {
+                if (!client.awaitBacklog(backlog, progress, call.operation.remainingNanos())) {
                     return;
                 }
             }
@@ -211,10 +151,15 @@ public final class CallOrder {
         return released;
     }
 
-    /** Sends or fails the operations that no longer have to wait. If another thread is doing that, it does so once more instead. */
-    void release() {
+    /**
+     * Ends a prerequisite, and sends or fails the operations that no longer have to wait. If another thread is doing that, it takes them over.
+     *
+     * @param failure see {@link Prerequisite#complete}
+     */
+    void release(Prerequisite prerequisite, @Nullable Supplier<RuntimeException> failure) {
         synchronized (this) {
-            releaseAgain = true;
+            prerequisite.setOutcome(failure);
+            held.onDone(prerequisite);
             if (releasing != null) {
                 return;
             }
@@ -222,14 +167,8 @@ public final class CallOrder {
         }
         CompletableFuture<Boolean> end;
         try {
-            while (true) {
-                try {
-                    if (releaseOnce()) {
-                        break;
-                    }
-                } catch (Error e) {
-                    OutOfMemory.backOff(e);
-                }
+            for (Call call = nextDue(null); call != null; call = nextDue(call)) {
+                release(call);
             }
         } finally {
             synchronized (this) {
@@ -243,48 +182,33 @@ public final class CallOrder {
         }
     }
 
-    /** Returns false if a prerequisite has completed meanwhile. */
-    private boolean releaseOnce() {
-        Set<Object> held = new HashSet<>();
-        Entry kept = null;
-        synchronized (this) {
-            releaseAgain = false;
+    /** Removes the call that has just been released, if any. Ends the release if no other is due. */
+    private synchronized @Nullable Call nextDue(@Nullable Call previous) {
+        if (previous != null) {
+            held.removeDue(previous);
+            count--;
+            bytes -= previous.operation.bytes();
         }
-        while (true) {
-            Entry entry;
-            synchronized (this) {
-                entry = kept == null ? first : kept.next;
-                if (entry == null) {
-                    heldKeys = held;
-                    releasing = releaseAgain ? releasing : null;
-                    return !releaseAgain;
-                }
-            }
-            if (entry.failure() != null || (entry.isReady() && Collections.disjoint(held, entry.keys))) {
-                try {
-                    entry.sendOrFail();
-                } catch (
-                        RuntimeException e) { // its caller has returned, and the later operations must not wait forever
-                    entry.operation.fail(e);
-                }
-                remove(kept, entry);
-            } else {
-                held.addAll(entry.keys);
-                kept = entry;
-            }
+        Call next = held.firstDue();
+        if (next == null) {
+            releasing = null;
         }
+        return next;
     }
 
-    private synchronized void remove(@Nullable Entry previous, Entry entry) {
-        if (previous == null) {
-            first = entry.next;
-        } else {
-            previous.next = entry.next;
+    private static void release(Call call) {
+        while (true) {
+            try {
+                try {
+                    sendOrFail(call);
+                } catch (RuntimeException e) {
+                    // Its caller has returned, and the later operations must not wait forever.
+                    call.operation.fail(e);
+                }
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
         }
-        if (entry.next == null) {
-            last = previous;
-        }
-        count--;
-        bytes -= entry.operation.bytes();
     }
 }

@@ -21,12 +21,16 @@ final class Prerequisite {
      * @param error creates the exception for each operation; null for a success
      */
     void complete(@Nullable Supplier<RuntimeException> error) {
+        order.release(this, error);
+        waiters.signalAll();
+    }
+
+    /** Only for the {@link CallOrder}, whose monitor keeps the outcome from changing while it adds an operation. */
+    void setOutcome(@Nullable Supplier<RuntimeException> error) {
         if (!done) {
             failure = error;
             done = true;
         }
-        order.release();
-        waiters.signalAll();
     }
 
     boolean isDone() {

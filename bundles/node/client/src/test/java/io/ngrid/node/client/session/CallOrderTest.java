@@ -3,21 +3,28 @@ package io.ngrid.node.client.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.Operation;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The order in which writes are sent while queues are being created. */
 class CallOrderTest {
@@ -30,7 +37,7 @@ class CallOrderTest {
         return new ClusterCalls(client, new CatalogAction.CreateQueue(QueueSettings.of(queue, "bytes")), TIMEOUT);
     }
 
-    private static CompletableFuture<Boolean> offer(ClusterCalls handle, String queue, int element) {
+    private static Operation<?, Boolean> offer(ClusterCalls handle, String queue, int element) {
         return handle.writeAsync(new QueueAction.Offer(queue, List.of(new byte[] {(byte) element})), response -> true);
     }
 
@@ -109,5 +116,75 @@ class CallOrderTest {
         created(0);
 
         assertThat(seen).containsExactly(List.of(1));
+    }
+
+    @Test
+    void aCallWhoseTimeoutElapsesDuringTheCreationReportsThatCause() {
+        ClusterCalls handle =
+                new ClusterCalls(client, new CatalogAction.CreateQueue(QueueSettings.of("a", "bytes")), 0);
+        CompletableFuture<Boolean> late = offer(handle, "a", 1);
+
+        created(0);
+
+        assertThat(sent()).isEmpty();
+        assertThatThrownBy(late::join)
+                .hasCauseInstanceOf(OverloadedException.class)
+                .hasMessageContaining("waited for the creation of a queue");
+    }
+
+    /** Why many calls are held, and how that ends. */
+    private enum Backlog {
+        CREATIONS_END_IN_ORDER,
+        CREATIONS_END_IN_REVERSE,
+        CREATIONS_FAIL_IN_REVERSE,
+        CALLS_ARE_WITHDRAWN,
+        EACH_CALL_HAS_ITS_OWN_THREAD,
+        ONE_QUEUE_HOLDS_MOST_CALLS
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void releasingACallAllocatesTheSameHoweverManyAreHeld(Backlog backlog) {
+        new CallOrderTest().allocatedPerQueue(backlog, 100); // loads the classes
+        long few = new CallOrderTest().allocatedPerQueue(backlog, 100);
+        long many = new CallOrderTest().allocatedPerQueue(backlog, 2_000);
+
+        assertThat(many).isLessThan(2 * few);
+    }
+
+    private long allocatedPerQueue(Backlog backlog, int queues) {
+        List<Operation<?, Boolean>> calls = new ArrayList<>();
+        for (int i = 0; i < queues; i++) {
+            String queue = "q" + i;
+            ClusterCalls handle = handle(queue);
+            Runnable call = () -> calls.add(offer(handle, queue, 1));
+            if (backlog == Backlog.EACH_CALL_HAS_ITS_OWN_THREAD) {
+                onAnotherThread(call);
+            } else {
+                int count = backlog == Backlog.ONE_QUEUE_HOLDS_MOST_CALLS && i == 0 ? 10 * queues : 1;
+                Collections.nCopies(count, call).forEach(Runnable::run);
+            }
+        }
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = thread.getCurrentThreadAllocatedBytes();
+        if (backlog == Backlog.CALLS_ARE_WITHDRAWN) {
+            calls.forEach(Operation::withdraw);
+        }
+        for (int i = 0; i < queues; i++) {
+            int creation = backlog == Backlog.CREATIONS_END_IN_ORDER ? i : queues - 1 - i;
+            if (backlog == Backlog.CREATIONS_FAIL_IN_REVERSE) {
+                inbox.write(creation).completeExceptionally(new NoQuorumException("not executed"));
+            } else {
+                created(creation);
+            }
+        }
+        long allocated = thread.getCurrentThreadAllocatedBytes() - before;
+        if (backlog == Backlog.CREATIONS_FAIL_IN_REVERSE || backlog == Backlog.CALLS_ARE_WITHDRAWN) {
+            assertThat(sent()).isEmpty();
+            assertThat(calls).allMatch(CompletableFuture::isCompletedExceptionally);
+        } else {
+            assertThat(sent()).hasSameSizeAs(calls);
+        }
+        return allocated / queues;
     }
 }
