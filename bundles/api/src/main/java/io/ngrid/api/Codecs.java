@@ -2,8 +2,8 @@ package io.ngrid.api;
 
 import io.ngrid.api.kryo.KryoCodec;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -152,6 +152,8 @@ public final class Codecs {
     }
 
     private static final class Utf8 implements Codec<String> {
+        private static final char REPLACEMENT = 0xFFFD;
+
         @Override
         public String name() {
             return "string";
@@ -159,14 +161,26 @@ public final class Codecs {
 
         @Override
         public byte[] encode(String object) {
-            try {
-                ByteBuffer utf8 = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(object));
-                byte[] bytes = new byte[utf8.remaining()];
-                utf8.get(bytes);
-                return bytes;
-            } catch (CharacterCodingException e) {
-                throw new CodecException("the string contains an unpaired surrogate and cannot be encoded as UTF-8", e);
+            // String.getBytes is many times as fast as a strict encoder, but would replace an unpaired surrogate.
+            for (int i = nextSurrogate(object, 0); i < object.length(); i = nextSurrogate(object, i + 2)) {
+                if (Character.isBmpCodePoint(object.codePointAt(i))) {
+                    throw new CodecException(
+                            "the string contains an unpaired surrogate and cannot be encoded as UTF-8",
+                            new MalformedInputException(1));
+                }
             }
+            return object.getBytes(StandardCharsets.UTF_8);
+        }
+
+        /** Returns the length of the text if there is none. */
+        private static int nextSurrogate(String text, int from) {
+            int length = text.length();
+            for (int i = from; i < length; i++) {
+                if (Character.isSurrogate(text.charAt(i))) {
+                    return i;
+                }
+            }
+            return length;
         }
 
         @Override
@@ -176,7 +190,11 @@ public final class Codecs {
 
         @Override
         public String decode(byte[] bytes) {
-            try {
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            if (text.indexOf(REPLACEMENT) < 0) {
+                return text;
+            }
+            try { // the character is either part of the text, or has replaced malformed input
                 return StandardCharsets.UTF_8
                         .newDecoder()
                         .decode(ByteBuffer.wrap(bytes))
