@@ -34,7 +34,8 @@ final class NioFile implements DiskFile {
     @SuppressWarnings("StaticAssignmentOfThrowable") // it is needed when nothing can be allocated
     private static final IOException UNKNOWN_FSYNC = new UnknownFsync();
 
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
+    private static final ByteBuffer ZEROS =
+            ByteBuffer.allocateDirect(UninterruptibleWriter.MAX_WRITE_BYTES).asReadOnlyBuffer();
 
     /** A memory-mapped region of the file. */
     private record Window(MappedByteBuffer bytes, long from) {}

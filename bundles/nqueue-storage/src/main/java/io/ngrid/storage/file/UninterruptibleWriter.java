@@ -14,6 +14,12 @@ import java.util.concurrent.Future;
  * Writes to a file from application threads. Unlike with a {@code FileChannel}, an interrupt does not close the file.
  */
 interface UninterruptibleWriter extends Closeable {
+    /**
+     * The most that one system call writes. Linux sizes a folio of its page cache by the write that creates it, and a later small write dirties
+     * the whole folio. Each commit into a segment that was filled in larger writes would cost more processor time.
+     */
+    int MAX_WRITE_BYTES = 64 << 10;
+
     void write(byte[] bytes, int from, int count, long position) throws IOException;
 
     /** Writes directly on the calling thread. */
@@ -27,7 +33,11 @@ interface UninterruptibleWriter extends Closeable {
         @Override
         public void write(byte[] bytes, int from, int count, long position) throws IOException {
             file.seek(position);
-            file.write(bytes, from, count);
+            for (int done = 0; done < count; ) {
+                int length = Math.min(count - done, MAX_WRITE_BYTES - (int) ((position + done) % MAX_WRITE_BYTES));
+                file.write(bytes, from + done, length);
+                done += length;
+            }
         }
 
         @Override

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,49 @@ class NioDiskTest {
             assertThat(threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before)
                     .isLessThan(length / 16);
             assertThat(file.size()).isEqualTo(length);
+        }
+    }
+
+    /** A recycled segment keeps the folios of the writes that have filled it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"zeros", "rewrite", "bulk", "mapping"})
+    void smallCommitDirtiesLittleHoweverTheFileWasFilled(String filling) throws IOException {
+        Path counters = Path.of("/proc/thread-self/io");
+        assumeTrue(Files.isReadable(counters), "only Linux counts the dirtied bytes");
+        int size = 4 << 20;
+        try (DiskFile file = disk.open("f", true)) {
+            switch (filling) {
+                case "zeros" -> Segments.fillWithZeros(file, 0, size);
+                case "rewrite" -> Segments.rewrite(file, 0, size);
+                case "bulk" -> file.write(new ByteBuffer[] {ByteBuffer.allocate(size)}, 0);
+                default -> file.prepare(0, size);
+            }
+            file.force();
+            long before = dirtiedBytes(counters);
+
+            file.write(new ByteBuffer[] {ByteBuffer.allocate(100)}, size / 2 + 1_000);
+
+            assertThat(dirtiedBytes(counters) - before).isLessThanOrEqualTo(128 << 10);
+        }
+    }
+
+    private static long dirtiedBytes(Path counters) throws IOException {
+        return Files.readAllLines(counters).stream()
+                .filter(line -> line.startsWith("write_bytes: "))
+                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .sum();
+    }
+
+    @Test
+    void largeWriteAtAnOddPositionKeepsItsBytes() throws IOException {
+        byte[] written = new byte[300_000];
+        new Random(1).nextBytes(written);
+        try (DiskFile file = disk.open("f", true)) {
+            file.write(new ByteBuffer[] {ByteBuffer.wrap(written, 7, 250_000)}, 65_000);
+
+            ByteBuffer read = ByteBuffer.allocate(written.length);
+            file.read(read, 65_000);
+            assertThat(read.flip()).isEqualTo(ByteBuffer.wrap(written, 7, 250_000));
         }
     }
 
