@@ -20,6 +20,9 @@ public final class FeatureLevel {
     /** The cluster records what files and programs declare, and applies a declaration only if it is an edit. */
     public static final int DECLARATIONS = 15;
 
+    /** An iteration gets only a small map from the leader, and reads any other from its node's replica. */
+    public static final int SMALL_MAP_READS = 15;
+
     /** A conditional put keeps the deadline of the entry that it replaces, unless the map has a time to live. */
     public static final int KEPT_EXPIRY = 15;
 

@@ -68,6 +68,8 @@ class NodeHandle implements NGridNode, GatewayHost {
     /** How long an iteration waits for this node to catch up before it reads from the leader instead. */
     private static final long CATCH_UP_NANOS = 2_000_000_000L;
 
+    private static final long KEEP_UP_NANOS = 200_000_000L;
+
     final NodeParts parts;
     private final Application application;
     private final String bundle;
@@ -472,8 +474,17 @@ class NodeHandle implements NGridNode, GatewayHost {
 
         @Override
         public @Nullable GridState stateIncluding(long index) {
+            return awaitApplied(index, CATCH_UP_NANOS);
+        }
+
+        @Override
+        public @Nullable GridState stateSoonIncluding(long index) {
+            return awaitApplied(index, KEEP_UP_NANOS);
+        }
+
+        private @Nullable GridState awaitApplied(long index, long nanos) {
             return parts.engine.distrustReason().isEmpty()
-                    ? parts.engine.watch().awaitApplied(index, CATCH_UP_NANOS)
+                    ? parts.engine.watch().awaitApplied(index, nanos)
                     : null;
         }
     }

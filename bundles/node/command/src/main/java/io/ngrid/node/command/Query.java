@@ -112,6 +112,15 @@ public sealed interface Query {
     record MapSize(String map) implements OnMap {}
 
     /**
+     * All entries of a small map, as an {@link Answer.Page}. For any other, an {@link Answer.Count} of the index from which a replica can
+     * answer instead, because it has every write that this read has seen. Requires feature level 15.
+     */
+    record SmallMap(String map) implements OnMap {
+        /** The largest size of the keys, values and versions of a small map. */
+        public static final int MAX_BYTES = 4 << 10;
+    }
+
+    /**
      * Up to {@code max} entries ordered by key bytes, as an {@link Answer.Page}.
      *
      * @param after last key of the previous page, or null for the first page

@@ -20,6 +20,7 @@ public final class QueryCodec {
     private static final int CHOSEN = 14;
     private static final int DELAYED = 15;
     private static final int STACK_TRACE = 16;
+    private static final int SMALL_MAP = 17;
 
     private QueryCodec() {}
 
@@ -59,6 +60,9 @@ public final class QueryCodec {
         } else if (query instanceof Query.MapSize size) {
             out.u8(MAP_SIZE);
             out.string(size.map());
+        } else if (query instanceof Query.SmallMap small) {
+            out.u8(SMALL_MAP);
+            out.string(small.map());
         } else if (query instanceof Query.MapPage page) {
             out.u8(MAP_PAGE);
             out.string(page.map());
@@ -119,6 +123,7 @@ public final class QueryCodec {
             case QUEUE_INFO -> new Query.QueueInfo(in.string());
             case GET -> new Query.Get(in.string(), in.bytes());
             case MAP_SIZE -> new Query.MapSize(in.string());
+            case SMALL_MAP -> new Query.SmallMap(in.string());
             case MAP_PAGE -> new Query.MapPage(in.string(), in.optionalBytes(), in.integer());
             case DELIVERIES -> new Query.Deliveries(in.string());
             case LETTERS -> new Query.DeadLetters(in.string(), in.varint(), in.integer());

@@ -253,7 +253,8 @@ public final class Samples {
     }
 
     public Query query() {
-        return switch (random.nextInt(16)) {
+        return switch (random.nextInt(17)) {
+            case 16 -> new Query.SmallMap(text());
             case 15 -> new Query.StackTrace(text(), number());
             case 14 -> new Query.Delayed(text(), random.nextBoolean(), number(), random.nextInt());
             case 13 -> new Query.Chosen(text(), number(), list(this::number));

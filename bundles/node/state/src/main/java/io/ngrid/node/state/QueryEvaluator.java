@@ -28,7 +28,7 @@ final class QueryEvaluator {
             MapState map = state.map(onMap.map());
             return map == null
                     ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(onMap.map()))
-                    : answer(map, query, pageBytes);
+                    : answer(state, map, query, pageBytes);
         }
         String name = ((Query.OnQueue) query).queue();
         QueueState queue = state.queue(name);
@@ -37,8 +37,12 @@ final class QueryEvaluator {
                 : answer(state, queue, query);
     }
 
-    private static Answer answer(MapState map, Query query, int pageBytes) {
-        if (query instanceof Query.Get get) {
+    private static Answer answer(GridState state, MapState map, Query query, int pageBytes) {
+        if (query instanceof Query.SmallMap small) {
+            return isSmall(map)
+                    ? page(map, new Query.MapPage(small.map(), null, MAX_ANSWER), Integer.MAX_VALUE)
+                    : new Answer.Count(state.appliedIndex());
+        } else if (query instanceof Query.Get get) {
             StoredValue value = map.entries().get(new ByteKey(get.key()));
             return value == null ? new Answer.Value(null, 0) : new Answer.Value(value.value(), value.version());
         }
@@ -100,6 +104,16 @@ final class QueryEvaluator {
         return new Answer.Elements(
                 queue.created(),
                 queue.inDeliveryOrderAfter(browse.priority(), browse.sequence(), Math.min(browse.max(), MAX_ANSWER)));
+    }
+
+    private static boolean isSmall(MapState map) {
+        Iterator<Map.Entry<ByteKey, StoredValue>> entries = map.entries().after(null);
+        long bytes = 0;
+        while (entries.hasNext() && bytes <= Query.SmallMap.MAX_BYTES) {
+            Map.Entry<ByteKey, StoredValue> entry = entries.next();
+            bytes += entry.getKey().length() + entry.getValue().value().length + Long.BYTES;
+        }
+        return bytes <= Query.SmallMap.MAX_BYTES;
     }
 
     private static Answer page(MapState map, Query.MapPage page, int pageBytes) {

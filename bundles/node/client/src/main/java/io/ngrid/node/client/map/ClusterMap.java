@@ -89,6 +89,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         default @Nullable GridState stateIncluding(long index) {
             return null;
         }
+
+        /** Like {@link #stateIncluding}, for a caller that has an alternative. It waits only as long as a node that keeps up may need. */
+        default @Nullable GridState stateSoonIncluding(long index) {
+            return stateIncluding(index);
+        }
     }
 
     private final String name;

@@ -1,9 +1,12 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.FeatureLevel;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored entries of a map in key order, as they were when the iteration began.
  *
- * <p>The leader's pages cannot provide that for a map of several pages, because a version does not distinguish a new key from an updated
- * one. Such a map is read from this node's immutable state. Only a lagging node pages through the leader's current entries.
+ * <p>The leader sends a small map, and any other is read from this node's immutable state. If that state is not current, the leader's first
+ * page may be the whole map. Several pages would not be a snapshot, because a version does not distinguish a new key from an updated one, so the
+ * iterator then waits longer for its node. Only if that still lags does it page through the leader's current entries.
  */
 final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
     private static final int PAGE = 1_000;
@@ -33,19 +37,28 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
 
     private final String map;
     private final ClusterCalls calls;
-    private final @Nullable GridState snapshot;
+    private @Nullable GridState snapshot;
     private Answer.Page page;
     private int position;
 
     MapPageIterator(String map, ClusterCalls calls, ClusterMap.Local local) {
         this.map = map;
         this.calls = calls;
-        this.page = calls.read(Answer.Page.class, new Query.MapPage(map, null, PAGE));
-        // A second read, because the index of the first may precede the caller's own asynchronous writes.
-        long index = isFull(page) ? calls.commitIndex() : 0;
-        this.snapshot = index > 0 ? local.stateIncluding(index) : null;
-        if (snapshot != null) {
-            this.page = read(null);
+        if (calls.level() >= FeatureLevel.SMALL_MAP_READS) {
+            GridClient.ReadResult first = calls.read(new Query.SmallMap(map));
+            if (first.answer() instanceof Answer.Page all) {
+                page = all;
+                return;
+            }
+            snapshot = local.stateSoonIncluding(
+                    Failures.expect(Answer.Count.class, first).value());
+        }
+        page = read(null);
+        if (snapshot == null && isFull(page)) {
+            // Another read, because the index of a page may precede the caller's own asynchronous writes.
+            long index = calls.commitIndex();
+            snapshot = index > 0 ? local.stateIncluding(index) : null;
+            page = snapshot == null ? page : read(null);
         }
     }
 
@@ -53,7 +66,6 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
     MapPageIterator(String map, ClusterCalls calls, byte[] after) {
         this.map = map;
         this.calls = calls;
-        this.snapshot = null;
         this.page = calls.read(Answer.Page.class, new Query.MapPage(map, after, PAGE));
     }
 
