@@ -142,7 +142,15 @@ class LoadMutantsTest {
                             "replication/src/main/java/io/ngrid/replication/core/Leader.java",
                             "hasVoterId(follower) && !follower.isAbandoned()",
                             "true"),
-                    LOAD + "slowLearnerDoesNotFillTheVoters"));
+                    LOAD + "slowLearnerDoesNotFillTheVoters"),
+            new MutationCase(
+                    Mutant.of(
+                            "218",
+                            "requests that wait for a lagging voter's disk fill its window",
+                            "replication/src/main/java/io/ngrid/replication/core/Progress.java",
+                            "next <= commitIndex ? catchUpBytes() : 0",
+                            "0"),
+                    LOAD + "voterWithAnEquallyFastDiskKeepsUp"));
 
     static List<MutationCase> selected() {
         return MutationCase.selected(CASES);

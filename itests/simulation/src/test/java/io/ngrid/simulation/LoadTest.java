@@ -145,6 +145,14 @@ class LoadTest {
                 Disturbance.ONE_LINK_BREAKS));
     }
 
+    /** With fsyncs of 40 ms, a voter whose window is small falls behind the quorum, and its catch-up then slows the writes again and again. */
+    @Test
+    @Tag("proof")
+    void voterWithAnEquallyFastDiskKeepsUp() {
+        LongStream.of(12_100_368, 12_200_040, 13_000_288, 13_000_772, 13_002_096, 13_002_512)
+                .forEach(seed -> run(LoadPlan.of(seed)));
+    }
+
     /** A node whose share collapses refuses calls that it has admitted. With windows that double, that happens in half of these runs. */
     @Test
     @Tag("proof")

@@ -33,6 +33,9 @@ final class Progress {
     /** Under load, the next entry carries the commit index within this time, so an announcement would be an extra message. */
     static final long ANNOUNCE_DELAY_NANOS = 2_000_000L;
 
+    /** Limits {@link #catchUpBytes}, so that a batch does not take long enough for the disk to count as hung [D3]. */
+    private static final int MAX_CATCH_UP_WINDOWS = 3;
+
     private final LogTail log;
     private final long epoch;
     private final LocalLog local;
@@ -49,6 +52,9 @@ final class Progress {
 
     /** The part of those bytes that waits for an impaired disk. It does not occupy the link, and the follower applies it for its local reads. */
     private long arrivedBytes;
+
+    /** The bytes of the requests that the last acknowledgement covered in addition to its first. They have waited for the follower's disk. */
+    private long jointlyFlushedBytes;
 
     private long match;
     private long next;
@@ -163,8 +169,9 @@ final class Progress {
             match = index;
             waitingSinceNanos = nowNanos;
         }
-        while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match) {
+        for (boolean first = true; !inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match; first = false) {
             InFlightRequest acked = inFlight.removeFirst();
+            jointlyFlushedBytes = first ? 0 : jointlyFlushedBytes + acked.bytes;
             inFlightBytes -= acked.bytes;
             arrivedBytes = Math.max(0, arrivedBytes - acked.bytes);
             window.onCompleted(acked.bytes, acked.mark, nowNanos - acked.sentNanos);
@@ -317,7 +324,8 @@ final class Progress {
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        long room = Math.min(window.limit() + arrivedBytes, local.options.maxInFlightBytes()) - inFlightBytes;
+        long atDisk = Math.max(arrivedBytes, next <= commitIndex ? catchUpBytes() : 0);
+        long room = Math.min(window.limit() + atDisk, local.options.maxInFlightBytes()) - inFlightBytes;
         if (room <= 0) {
             windowFull = true;
             return;
@@ -346,6 +354,14 @@ final class Progress {
         next += entries.size();
         inFlight.add(new InFlightRequest(next - 1, bytes, window.mark(), nowNanos));
         inFlightBytes += bytes;
+    }
+
+    /**
+     * What a follower that lacks committed entries may have in flight beyond its window: the batch that its disk is writing, and the next one.
+     * Otherwise a small window would cost it more fsyncs than the quorum needs, and it would fall behind on an equally fast disk [R7].
+     */
+    private long catchUpBytes() {
+        return Math.min(2 * jointlyFlushedBytes, MAX_CATCH_UP_WINDOWS * window.limit());
     }
 
     private void sendEmpty(long commitIndex, Effects out, long nowNanos) {
@@ -419,6 +435,7 @@ final class Progress {
         inFlight.clear();
         inFlightBytes = 0;
         arrivedBytes = 0;
+        jointlyFlushedBytes = 0;
     }
 
     private enum Mode {
