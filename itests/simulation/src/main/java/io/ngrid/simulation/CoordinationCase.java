@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-/** Cases of counters, held entries, events, schedules, declarations and drains that the seeds of the build must reach. */
+/** Cases of counters, held entries, events, schedules, declarations, drains and workers that the seeds of the build must reach. */
 public enum CoordinationCase {
     ADDITION_IN_STEP,
     ADDITION_ROLLED_BACK,
@@ -33,5 +33,18 @@ public enum CoordinationCase {
     HANDLE_CLOSED_DURING_PUT,
     DECLARATION_ROLLED_BACK,
     DECLARATION_KEPT_COMMAND,
-    DRAINED_AFTER_RETURN
+    DRAINED_AFTER_RETURN,
+    JOINED_STEP_DONE,
+    JOINED_STEP_FULL,
+    JOINED_STEP_CHANGED,
+    JOINED_STEP_DUPLICATE,
+    JOINED_STEP_STALE,
+    JOINED_STEP_UNDONE_WITH_KEYS,
+    JOINED_STEP_UNDONE_IN_STRICT_QUEUE,
+    STEPS_PIPELINED,
+    STEPS_PIPELINED_ACROSS_FAILOVER,
+    STEP_UNANSWERED_BUT_APPLIED,
+    ACKS_GROUPED,
+    ACKS_SEPARATED_AFTER_STALE,
+    ACKS_SEPARATED_AFTER_ERROR
 }

@@ -51,6 +51,7 @@ final class DeliveryMonitor {
 
     private final Set<String> seenOperations = new HashSet<>();
     private int maxDeliveries;
+    private boolean strict;
     private long offered;
     private long redriven;
     private long lastFirstDelivery;
@@ -66,6 +67,10 @@ final class DeliveryMonitor {
     /** Disables the checks: after a power cut has lost committed entries, deliveries cannot be tracked. */
     void disable() {
         disabled = true;
+    }
+
+    boolean isStrict() {
+        return strict;
     }
 
     private long leaseEnd(long leaseNanos) {
@@ -111,6 +116,7 @@ final class DeliveryMonitor {
                 && create.settings().name().equals(QUEUE)) {
             Integer limit = create.settings().deliveries().maxDeliveries();
             maxDeliveries = limit == null ? 0 : limit;
+            strict = Boolean.TRUE.equals(create.settings().deliveries().strict());
         } else if (result instanceof Result.Flag flag && action instanceof DeliveryAction.Settling settling) {
             settled(settling, flag.value());
         } else if (result instanceof Result.Received received && action instanceof DeliveryAction.Receive receive) {
@@ -141,6 +147,10 @@ final class DeliveryMonitor {
             for (int i = 0; i < step.steps().size(); i++) {
                 executed(operation + " part " + i, step.steps().get(i), new Result.Flag(true));
             }
+        } else if (action instanceof CompositeAction.Atomically step
+                && result instanceof Result.Step outcome
+                && outcome.verdict() == Result.Verdict.STALE) {
+            executed(operation + " stale part", step.steps().get(outcome.position()), new Result.Flag(false));
         }
     }
 
@@ -157,6 +167,12 @@ final class DeliveryMonitor {
                     released.headSet(last).isEmpty(),
                     "[Q5]",
                     () -> "element " + last + " is delivered before " + released.first() + ", which was released");
+            if (strict) {
+                leases.forEach((held, lease) -> require(
+                        !lease.queue.equals(QUEUE) || leaseMayHaveExpired(lease.end),
+                        "[Q6]",
+                        () -> "a strict queue delivers " + last + " while " + held + " has the valid " + lease));
+            }
         }
         for (long sequence : received.sequences()) {
             Lease lease = leases.get(sequence);

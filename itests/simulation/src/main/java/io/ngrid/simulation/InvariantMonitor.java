@@ -36,6 +36,7 @@ final class InvariantMonitor {
     final BoundedQueueMonitor boundedQueue = new BoundedQueueMonitor(this);
     final ElementMonitor elements = new ElementMonitor(this);
     final KeyMonitor keys = new KeyMonitor(this);
+    final WorkerMonitor workers = new WorkerMonitor(this);
     final MessagingMonitor messaging = new MessagingMonitor(this);
     final LockMonitor locks = new LockMonitor(this);
     final HeldEntryMonitor heldEntries = new HeldEntryMonitor(this);

@@ -90,11 +90,14 @@ final class KeyMonitor {
                     "[Q26]",
                     () -> "an offer returned " + offered + ", expected sequence " + sequence);
         } else if (action instanceof CompositeAction.Atomically step && result instanceof Result.Step outcome) {
-            if (outcome.verdict() == Verdict.DONE) {
-                executed(step.steps().get(0), new Result.Flag(true));
-            }
-            if (outcome.verdict() != Verdict.STALE) {
-                offered((QueueAction.OfferWith) step.steps().get(1), outcome.verdict());
+            for (Action part : step.steps()) {
+                if (part instanceof DeliveryAction.Ack && outcome.verdict() == Verdict.DONE) {
+                    succeeded(part);
+                } else if (part instanceof QueueAction.OfferWith offer
+                        && concerns(offer)
+                        && outcome.verdict() != Verdict.STALE) {
+                    offered(offer, outcome.verdict());
+                }
             }
         } else if (action instanceof DeliveryAction.Receive receive) {
             result.elements().forEach(this::delivered);

@@ -83,6 +83,7 @@ record Plan(
     static final long LAST_SEED_WITHOUT_HANDLES = 3_000_000;
     static final long LAST_SEED_WITHOUT_DELIVERY_LIMITS = 9_000_000;
     static final long LAST_SEED_WITHOUT_DECLARATIONS = 10_000_000;
+    static final long LAST_SEED_WITHOUT_WORKERS = 11_000_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -199,6 +200,11 @@ record Plan(
     /** Whether declarations and commands change the settings of a queue, and drains return elements. */
     boolean hasDeclarations() {
         return seed > LAST_SEED_WITHOUT_DECLARATIONS && hasKeysAndLocks();
+    }
+
+    /** Whether workers send atomic steps and grouped acknowledgements without waiting for them. */
+    boolean hasWorkers() {
+        return seed > LAST_SEED_WITHOUT_WORKERS && hasKeysAndLocks();
     }
 
     /** Whether applications run the state machine of held entries. */

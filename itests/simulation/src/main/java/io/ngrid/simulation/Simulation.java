@@ -122,6 +122,7 @@ public final class Simulation {
     private final @Nullable CoordinationWorkload coordination;
     private final @Nullable DeclarationWorkload declarations;
     private final @Nullable DrainWorkload drains;
+    private final @Nullable WorkerWorkload workers;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -183,6 +184,7 @@ public final class Simulation {
         declarations =
                 plan.hasDeclarations() && !options.noKeysAndLocks() ? new DeclarationWorkload(cluster, plan) : null;
         drains = declarations != null ? new DrainWorkload(cluster, plan, recorder) : null;
+        workers = plan.hasWorkers() && keys != null ? new WorkerWorkload(cluster, plan, recorder) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -295,6 +297,9 @@ public final class Simulation {
         }
         if (drains != null) {
             drains.start();
+        }
+        if (workers != null) {
+            workers.start();
         }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
@@ -465,6 +470,9 @@ public final class Simulation {
         if (drains != null) {
             drains.stop();
         }
+        if (workers != null) {
+            workers.stop();
+        }
         // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
         // timeout [S5].
         long turns = consumers == null
@@ -481,6 +489,7 @@ public final class Simulation {
                         && (coordination == null || coordination.pending() == 0)
                         && (declarations == null || declarations.pending() == 0)
                         && (drains == null || drains.pending() == 0)
+                        && (workers == null || workers.pending() == 0)
                         && (greedy == null || greedy.pending() == 0)
                         && (messaging == null || messaging.pending() == 0));
         if (messaging != null) {

@@ -122,6 +122,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 reasons.afterApply(before, applied);
                 monitor.elements.afterApply(applied.state());
                 monitor.keys.afterApply(applied.state());
+                monitor.workers.afterApply(applied.state());
                 monitor.messaging.afterApply(applied.state());
                 monitor.locks.afterApply(applied.state());
                 monitor.heldEntries.afterApply(applied);
@@ -148,6 +149,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
 
     /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
+        monitor.workers.executed(action, result);
         if (HeldEntryMonitor.concerns(action)) {
             if (operations.add(operation)) {
                 monitor.heldEntries.executed(action, result);

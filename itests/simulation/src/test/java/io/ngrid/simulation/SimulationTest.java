@@ -76,7 +76,7 @@ class SimulationTest {
     void seedsWithCoordinationPassAndReachEveryCase() {
         assertReached(
                 EnumSet.complementOf(
-                        EnumSet.range(CoordinationCase.HANDLE_GAVE_UP, CoordinationCase.DRAINED_AFTER_RETURN)),
+                        EnumSet.range(CoordinationCase.HANDLE_GAVE_UP, CoordinationCase.ACKS_SEPARATED_AFTER_ERROR)),
                 Plan.LAST_SEED_WITHOUT_COORDINATION + 13,
                 Plan.LAST_SEED_WITHOUT_COORDINATION + 40);
     }
@@ -95,6 +95,15 @@ class SimulationTest {
                 EnumSet.range(CoordinationCase.DECLARATION_ROLLED_BACK, CoordinationCase.DRAINED_AFTER_RETURN),
                 Plan.LAST_SEED_WITHOUT_DECLARATIONS + 1,
                 Plan.LAST_SEED_WITHOUT_DECLARATIONS + 40);
+    }
+
+    @Test
+    @Tag("slow")
+    void seedsWithWorkersPassAndReachEveryCase() {
+        assertReached(
+                EnumSet.range(CoordinationCase.JOINED_STEP_DONE, CoordinationCase.ACKS_SEPARATED_AFTER_ERROR),
+                Plan.LAST_SEED_WITHOUT_WORKERS + 2,
+                Plan.LAST_SEED_WITHOUT_WORKERS + 60);
     }
 
     private static EnumSet<CoordinationCase> handleCases() {

@@ -88,6 +88,13 @@ public final class Mutants {
             Map.entry("173", 800_013L),
             Map.entry("216", 3_000_018L),
             Map.entry("217", 3_000_018L),
+            Map.entry("290", 11_000_009L),
+            Map.entry("291", 11_000_009L),
+            Map.entry("292", 11_000_009L),
+            Map.entry("293", 11_000_010L),
+            Map.entry("294", 11_000_009L),
+            Map.entry("295", 11_000_009L),
+            Map.entry("296", 11_000_011L),
             Map.entry("80", 1_001L),
             Map.entry("81", 1_006L),
             Map.entry("82", 1_017L),
@@ -114,6 +121,10 @@ public final class Mutants {
             Map.entry("172", "[L3]"),
             Map.entry("173", "[Q53]"),
             Map.entry("250", "[Q32] the stack trace"),
+            Map.entry("293", "[Q6]"),
+            Map.entry("294", "[S1] a later call"),
+            Map.entry("295", "[S1] a later call"),
+            Map.entry("296", "[S3] a step has returned"),
             Map.entry("216", "[Q52] a handle is held a whole lease"),
             Map.entry("217", "[Q52] a handle has replaced"));
 
@@ -706,6 +717,51 @@ public final class Mutants {
                     "spi/src/main/copied/io/ngrid/spi/held/EntryState.java",
                     "stored.version() == EntryLeases.ABSENT || isFromUncertainWrite(stored, ours)",
                     "true"),
+            Mutant.of(
+                    "290",
+                    "a step applies its parts despite a stale acknowledgement",
+                    STATE + "CompositeExecution.java",
+                    "result instanceof Result.Flag flag && !flag.value()",
+                    "result instanceof Result.Flag flag && !flag.value() && !(step instanceof DeliveryAction.Ack)"),
+            Mutant.of(
+                    "291",
+                    "a stale acknowledgement does not undo the earlier ones of its step",
+                    STATE + "CompositeExecution.java",
+                    "execution.rollBack(before);\n            return failure;",
+                    "if (!(failure instanceof Result.Step ended && ended.verdict() == Verdict.STALE))"
+                            + " execution.rollBack(before); return failure;"),
+            Mutant.of(
+                    "292",
+                    "a failed step keeps its acknowledgement, which frees the successor",
+                    STATE + "CompositeExecution.java",
+                    "// A duplicate takes precedence",
+                    "before = failure == null ? execution.savepoint() : before; //"),
+            Mutant.of(
+                    "293",
+                    "a strict queue delivers while an element is in flight",
+                    STATE + "queue/QueueState.java",
+                    "(isStrict() && (deliveries.isBusy() ||",
+                    "(isStrict() && (held().returned() > 0 ||"),
+            Mutant.of(
+                    "294",
+                    "a waiting receive overtakes the write that waits for it",
+                    CLIENT + "session/WritePipeline.java",
+                    "overtakable.firstKey() < queue.firstKey()",
+                    "overtakable.firstKey() < queue.firstKey() || queue.firstEntry().getValue().joinsNext"),
+            Mutant.of(
+                    "295",
+                    "a write that waits for the next call overtakes earlier ones",
+                    CLIENT + "session/ClientProxy.java",
+                    "call.id : ++lastArrival;",
+                    "call.id : call.joinsNext ? -call.id : ++lastArrival;"),
+            Mutant.of(
+                    "296",
+                    "a retried step is executed again, and so reported as stale",
+                    STATE + "Execution.java",
+                    "Outcome outcome = session.deduplicate(sequence);",
+                    "Outcome outcome = session.deduplicate(sequence); if (outcome instanceof Outcome.Executed"
+                            + " && action instanceof io.ngrid.node.command.CompositeAction.Atomically step && !step.steps().isEmpty()"
+                            + " && step.steps().get(0) instanceof DeliveryAction.Ack) return new Outcome.Executed(action.execute(this));"),
             Mutant.of(
                     "100",
                     "the reason of a removed dead letter stays on disk",
