@@ -10,7 +10,8 @@ enum Contender {
     ETCD("etcd", "two of three disks", "-"),
     HAZELCAST("Hazelcast", "two members' memory", "-"),
     KAFKA("Kafka without fsync", "three page caches", KafkaMain.CACHED),
-    KAFKA_SYNCED("Kafka with fsync", "three disks", KafkaMain.SYNCED);
+    KAFKA_SYNCED("Kafka with fsync", "three disks", KafkaMain.SYNCED),
+    KAFKA_SHARED("Kafka share group", "three page caches", KafkaMain.SHARED);
 
     private final String title;
 
@@ -29,7 +30,9 @@ enum Contender {
         return switch (this) {
             case NGRID -> true;
             case ETCD, HAZELCAST -> !row.usesQueue();
-            case JMS, KAFKA, KAFKA_SYNCED -> row.usesQueue();
+            case JMS -> row.usesQueue() && row != Row.BATCH_PIPELINE;
+            case KAFKA, KAFKA_SYNCED -> row.usesQueue();
+            case KAFKA_SHARED -> row.isPipeline(); // it sends like the others
         };
     }
 

@@ -34,6 +34,7 @@ final class KafkaProcesses extends PeerProcesses {
                             "controller.listener.names=CONTROLLER",
                             "controller.quorum.voters=" + join(other -> other + "@" + controller.apply(other)),
                             "offsets.topic.num.partitions=1",
+                            "share.coordinator.state.topic.num.partitions=1",
                             "min.insync.replicas=2",
                             "auto.create.topics.enable=false",
                             // Bounds the disk space of a long warm-up. The consumer lags by far less.

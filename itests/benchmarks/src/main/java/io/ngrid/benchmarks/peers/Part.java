@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The map rows or the queue rows. The parts run in turn, so that fewer idle processes share the machine.
  *
  * @param rows the loads
- * @param contenders the systems, each of which supports all these rows
+ * @param contenders the systems, each of which supports some of these rows
  */
 record Part(List<Row> rows, List<Contender> contenders) {
     /** Selects the rows and systems whose names contain one of the texts, and always NGrid. */
@@ -43,5 +43,9 @@ record Part(List<Row> rows, List<Contender> contenders) {
             throw new IllegalArgumentException("no selected system supports a selected row");
         }
         return parts;
+    }
+
+    List<Row> rowsOf(Contender contender) {
+        return rows.stream().filter(contender::supports).toList();
     }
 }

@@ -78,7 +78,7 @@ public final class PeersBench {
         for (Contender contender : part.contenders()) {
             progress.report("starting " + contender);
             systems.start(contender);
-            for (Row row : part.rows()) {
+            for (Row row : part.rowsOf(contender)) {
                 systems.measure(contender, row, 1); // opens the connections, and fails early
             }
         }
@@ -88,9 +88,11 @@ public final class PeersBench {
         for (int round = 1; round <= pace.rounds(); round++) {
             for (Row row : part.rows()) {
                 for (Contender contender : order) {
-                    Sample sample = systems.measure(contender, row, pace.roundMillis());
-                    report.add(row, contender, sample);
-                    show("round " + round, row, contender, sample);
+                    if (contender.supports(row)) {
+                        Sample sample = systems.measure(contender, row, pace.roundMillis());
+                        report.add(row, contender, sample);
+                        show("round " + round, row, contender, sample);
+                    }
                 }
             }
             Collections.rotate(order, 1); // a system may leave the disk busy for the next one
@@ -103,7 +105,7 @@ public final class PeersBench {
     private void warmUp(Part part, Systems systems) throws Exception {
         WarmUp warmUp = new WarmUp(progress);
         for (Contender contender : part.contenders()) {
-            for (Row row : part.rows()) {
+            for (Row row : part.rowsOf(contender)) {
                 warmUp.add(contender, row, () -> {
                     Sample sample = systems.measure(contender, row, WARM_UP_TURN_MILLIS);
                     show("warm-up", row, contender, sample);

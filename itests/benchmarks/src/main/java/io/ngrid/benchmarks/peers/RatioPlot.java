@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.XYSeries;
+import org.knowm.xchart.style.markers.Marker;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
@@ -23,8 +24,27 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
 public final class RatioPlot {
     private static final String HEADING = "row\tsystem\tmedian\tlowest\thighest";
 
-    /** The two ratios of a row are this far above and below its label. */
-    private static final double OFFSET = 0.14;
+    /** The systems that share a series. A row has at most one of each kind. */
+    @SuppressWarnings("ImmutableEnumChecker") // colours and markers are never modified
+    private enum Kind {
+        SYNCED("etcd, or Kafka with fsync", Plot.BLUE, SeriesMarkers.CIRCLE, 0.22),
+        UNSYNCED("Hazelcast, or Kafka without fsync", Plot.ORANGE, SeriesMarkers.SQUARE, 0),
+        SHARED("Kafka share group", Color.DARK_GRAY, SeriesMarkers.DIAMOND, -0.22);
+
+        final String legend;
+        final Color color;
+        final Marker marker;
+
+        /** The distance above the label of the row. */
+        final double offset;
+
+        Kind(String legend, Color color, Marker marker, double offset) {
+            this.legend = legend;
+            this.color = color;
+            this.marker = marker;
+            this.offset = offset;
+        }
+    }
 
     private RatioPlot() {}
 
@@ -50,8 +70,12 @@ public final class RatioPlot {
             return String.format(Locale.ROOT, "%s\t%s\t%.3g\t%.3g\t%.3g", row, system, median, lowest, highest);
         }
 
-        boolean syncs() {
-            return system == Contender.ETCD || system == Contender.KAFKA_SYNCED;
+        private Kind kind() {
+            return switch (system) {
+                case NGRID, JMS, ETCD, KAFKA_SYNCED -> Kind.SYNCED;
+                case HAZELCAST, KAFKA -> Kind.UNSYNCED;
+                case KAFKA_SHARED -> Kind.SHARED;
+            };
         }
     }
 
@@ -87,23 +111,23 @@ public final class RatioPlot {
         chart.getStyler().setPlotGridHorizontalLinesVisible(false);
         line(chart, "equal", List.of(0.0, 0.0), List.of(0.5, 0.5 - rows.size()), Color.BLACK, 1);
 
-        Set<Boolean> inLegend = new HashSet<>();
+        Set<Kind> inLegend = new HashSet<>();
         for (Ratio ratio : ratios) {
-            double y = -rows.indexOf(ratio.row) + (ratio.syncs() ? OFFSET : -OFFSET);
-            Color color = ratio.syncs() ? Plot.BLUE : Plot.ORANGE;
+            Kind kind = ratio.kind();
+            double y = -rows.indexOf(ratio.row) + kind.offset;
+            Color color = kind.color;
             line(chart, ratio.line(), List.of(log2(ratio.lowest), log2(ratio.highest)), List.of(y, y), color, 2);
 
-            String kind = ratio.syncs() ? "etcd, or Kafka with fsync" : "Hazelcast, or Kafka without fsync";
-            boolean first = inLegend.add(ratio.syncs());
-            XYSeries median =
-                    chart.addSeries(first ? kind : "median " + ratio.line(), List.of(log2(ratio.median)), List.of(y));
-            median.setMarker(ratio.syncs() ? SeriesMarkers.CIRCLE : SeriesMarkers.SQUARE);
+            boolean first = inLegend.add(kind);
+            XYSeries median = chart.addSeries(
+                    first ? kind.legend : "median " + ratio.line(), List.of(log2(ratio.median)), List.of(y));
+            median.setMarker(kind.marker);
             median.setMarkerColor(color);
             median.setLineColor(color);
             median.setShowInLegend(first);
         }
         Path plot = Plot.beside(file);
-        Plot.save(List.of(chart), 820, 130 + 34 * rows.size(), plot);
+        Plot.save(List.of(chart), 820, 130 + 40 * rows.size(), plot);
         return plot;
     }
 

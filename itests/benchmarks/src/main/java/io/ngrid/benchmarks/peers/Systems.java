@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** The running systems of one {@link Part}. */
 final class Systems implements AutoCloseable {
@@ -27,6 +28,7 @@ final class Systems implements AutoCloseable {
     private final List<Nodes> started = new ArrayList<>();
     private final Map<Contender, Target> targets = new EnumMap<>(Contender.class);
     private final ExecutorService measurements = Executors.newSingleThreadExecutor();
+    private @Nullable Target kafka;
 
     Systems(Path directory, String etcd) {
         this.directory = directory;
@@ -43,16 +45,16 @@ final class Systems implements AutoCloseable {
                 launch(new EtcdProcesses(directory.resolve("etcd"), etcd)).target();
             case HAZELCAST ->
                 launch(new HazelcastProcesses(directory.resolve("hazelcast"))).target();
-            case KAFKA, KAFKA_SYNCED -> kafka();
+            case KAFKA, KAFKA_SYNCED, KAFKA_SHARED -> kafka();
         };
         targets.put(contender, target);
     }
 
     private Target kafka() throws Exception {
-        Target running = targets.get(Contender.KAFKA);
-        return running != null
-                ? running
-                : launch(new KafkaProcesses(directory.resolve("kafka"))).target();
+        if (kafka == null) {
+            kafka = launch(new KafkaProcesses(directory.resolve("kafka"))).target();
+        }
+        return kafka;
     }
 
     private <T extends Nodes> T launch(T nodes) throws Exception {

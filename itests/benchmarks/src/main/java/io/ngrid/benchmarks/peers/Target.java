@@ -35,7 +35,7 @@ record Target(Nodes nodes, List<ChildJvm> servers, ChildJvm application, ChildJv
                 Usage.of(clients).since(clientBefore));
         application.ask(Step.CHECK + arguments);
         if (row.usesQueue()) {
-            long expected = row == Row.PIPELINE ? 0 : outcome.total();
+            long expected = row.isPipeline() ? 0 : outcome.total();
             long held = Long.parseLong(inspector.ask(Step.DISCARD + arguments));
             if (held != expected) {
                 throw new IllegalStateException("the queue holds " + held + " elements instead of " + expected);

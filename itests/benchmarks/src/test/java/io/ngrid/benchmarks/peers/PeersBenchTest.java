@@ -9,7 +9,10 @@ import io.ngrid.benchmarks.peers.RatioPlot.Ratio;
 import io.ngrid.benchmarks.peers.driver.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -18,6 +21,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs only NGrid, because this module's build does not provide the other products. */
 class PeersBenchTest {
+    /** The text that identifies each system's column in the manual. */
+    private static final Map<Contender, String> HEADINGS = Map.of(
+            Contender.ETCD, "etcd",
+            Contender.HAZELCAST, "Hazelcast",
+            Contender.KAFKA_SYNCED, "with fsync",
+            Contender.KAFKA, "without fsync",
+            Contender.KAFKA_SHARED, "share group");
+
+    /** The headings, their rule and the durability precede the figures. */
+    private static final int FIRST_ROW = 3;
+
     @Test
     @Tag("proof")
     @EnabledOnOs(OS.LINUX)
@@ -27,6 +41,7 @@ class PeersBenchTest {
                 .content()
                 .contains(
                         "| lock, 16 threads",
+                        "| pipeline, batches",
                         "NGrid JMS |",
                         "Queue rows: medians of 1 x 50 ms",
                         "NOT WARM: NGrid JMS",
@@ -38,7 +53,10 @@ class PeersBenchTest {
     @Test
     void drawsTheRatiosOfAReport(@TempDir Path directory) throws Exception {
         RatioPlot.save(
-                List.of(new Ratio("lock, 16 threads", Contender.ETCD, 2.84, 2.3, 13.71)), directory.resolve("a.tsv"));
+                List.of(
+                        new Ratio("lock, 16 threads", Contender.ETCD, 2.84, 2.3, 13.71),
+                        new Ratio("pipeline, batches", Contender.KAFKA_SHARED, 1.1, 0.9, 1.2)),
+                directory.resolve("a.tsv"));
 
         assertThat(directory.resolve("a.tsv")).content().contains("lock, 16 threads\tetcd\t2.84\t2.30\t13.7");
         assertThat(RatioPlot.draw(directory.resolve("a.tsv")))
@@ -49,28 +67,40 @@ class PeersBenchTest {
 
     @Test
     void theManualPlotsTheRatiosOfItsTable() throws Exception {
-        List<String> page = Files.readAllLines(Path.of("../../docs/reference/performance.md"));
-        List<Contender> columns = List.of(Contender.ETCD, Contender.HAZELCAST, Contender.KAFKA_SYNCED, Contender.KAFKA);
+        List<List<String>> table = Files.readAllLines(Path.of("../../docs/reference/performance.md")).stream()
+                .dropWhile(line -> !line.startsWith("| workload |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
+                .toList();
+        Map<String, Double> published = new HashMap<>();
+        HEADINGS.forEach((system, heading) -> {
+            for (int column = 0; column < table.get(0).size(); column++) {
+                for (List<String> row : table.subList(FIRST_ROW, table.size())) {
+                    String cell = row.get(column).replace("*", "");
+                    if (table.get(0).get(column).contains(heading) && !cell.isEmpty()) {
+                        published.put(row.get(1) + " on " + system, Double.parseDouble(cell));
+                    }
+                }
+            }
+        });
 
         assertThat(Files.readAllLines(Path.of("../../docs/images/performance.tsv")).stream()
                         .skip(1)
                         .map(Ratio::parse))
-                .hasSize(2 * Row.values().length)
-                .allSatisfy(ratio -> {
-                    String row = page.stream()
-                            .filter(line -> line.startsWith("| " + ratio.row() + " |"))
-                            .findAny()
-                            .orElseThrow();
-                    String cell = row.split("\\|", -1)[3 + columns.indexOf(ratio.system())];
-                    assertThat(Double.parseDouble(cell.replace("*", "")))
-                            .isCloseTo(ratio.median(), withinPercentage(5));
-                });
+                .isNotEmpty()
+                .hasSize(published.size())
+                .allSatisfy(ratio -> assertThat(published.get(ratio.row() + " on " + ratio.system()))
+                        .as(ratio.line())
+                        .isCloseTo(ratio.median(), withinPercentage(5)));
     }
 
     @Test
     void selectsOnlyRowsThatNamedSystemsSupport() {
-        assertThat(Part.select(List.of("kafka"), List.of("send", "with fsync")))
+        assertThat(Part.select(List.of("kafka"), List.of("send", "batches", "with fsync", "share")))
                 .containsExactly(new Part(List.of(Row.PIPELINE), List.of(Contender.NGRID, Contender.KAFKA)));
+        Part queues = Part.select(List.of("jms", "share"), List.of()).get(0);
+        assertThat(queues.rowsOf(Contender.JMS)).containsExactly(Row.SEND, Row.SEND_16, Row.PIPELINE);
+        assertThat(queues.rowsOf(Contender.KAFKA_SHARED)).containsExactly(Row.PIPELINE, Row.BATCH_PIPELINE);
         assertThatThrownBy(() -> Part.select(List.of("kafka", "lock"), List.of()))
                 .hasMessage("no selected system supports a selected row");
     }

@@ -1,6 +1,7 @@
 package io.ngrid.benchmarks.peers.driver;
 
 import io.ngrid.benchmarks.cluster.CommandLoop;
+import io.ngrid.benchmarks.processes.node.BatchEndpoint;
 import io.ngrid.benchmarks.processes.node.Endpoint;
 import io.ngrid.benchmarks.processes.node.Ledger;
 import java.time.Duration;
@@ -65,8 +66,11 @@ final class Driver {
             return Objects.requireNonNull(gridLoads).apply(row);
         }
         Endpoint queue = queue(name);
-        if (row == Row.PIPELINE) {
-            return new Pipeline(queue);
+        if (row.isPipeline()) {
+            // Kafka's clients have no calls for batches, because they always form them.
+            return row == Row.BATCH_PIPELINE && queue instanceof BatchEndpoint batches
+                    ? Pipeline.ofBatches(batches)
+                    : Pipeline.of(queue);
         }
         Ledger ledger = new Ledger();
         return duration -> Load.repeat(row, duration, (thread, number) -> queue.offer(ledger.create(Ledger.SMALL, 0)));

@@ -6,17 +6,21 @@ import io.ngrid.benchmarks.cluster.CommandLoop;
 import io.ngrid.benchmarks.processes.node.Endpoint;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.utils.AppInfoParser;
 
-/** An application with two Kafka topics, which have one partition each and the same leader. */
+/** An application with three Kafka topics, which have one partition each and the same leader. */
 public final class KafkaMain {
     /** The topic that stays in the page cache. */
     public static final String CACHED = "cached";
 
     /** The topic that syncs every write. */
     public static final String SYNCED = "synced";
+
+    /** The topic that stays in the page cache, and that a share group consumes. */
+    public static final String SHARED = "shared";
 
     private static final List<Integer> BROKERS = List.of(0, 1, 2);
 
@@ -33,13 +37,16 @@ public final class KafkaMain {
                 .until(() -> admin.describeCluster().nodes().get().size() == BROKERS.size());
         admin.createTopics(List.of(
                         new NewTopic(CACHED, Map.of(0, BROKERS)),
+                        new NewTopic(SHARED, Map.of(0, BROKERS)),
                         new NewTopic(SYNCED, Map.of(0, BROKERS)).configs(Map.of("flush.messages", "1"))))
                 .all()
                 .get();
-        Endpoint cached = new KafkaEndpoint(common, CACHED);
-        Endpoint synced = new KafkaEndpoint(common, SYNCED);
+        Map<String, Endpoint> queues = Map.of(
+                CACHED, new KafkaOffsetEndpoint(common, CACHED),
+                SYNCED, new KafkaOffsetEndpoint(common, SYNCED),
+                SHARED, new KafkaShareEndpoint(common, SHARED, admin));
         new Driver()
-                .withQueues(name -> name.equals(SYNCED) ? synced : cached)
+                .withQueues(name -> Objects.requireNonNull(queues.get(name)))
                 .serve(
                         loop,
                         words -> "Kafka " + AppInfoParser.getVersion() + " with " + replicasInSync(admin)
@@ -47,7 +54,7 @@ public final class KafkaMain {
     }
 
     private static int replicasInSync(Admin admin) throws Exception {
-        return admin.describeTopics(List.of(CACHED, SYNCED)).allTopicNames().get().values().stream()
+        return admin.describeTopics(List.of(CACHED, SYNCED, SHARED)).allTopicNames().get().values().stream()
                 .mapToInt(topic -> topic.partitions().get(0).isr().size())
                 .min()
                 .orElseThrow();

@@ -14,7 +14,8 @@ public enum Row {
     LOCK_16(Operation.LOCK, 16),
     SEND(Operation.SEND, 1),
     SEND_16(Operation.SEND, 16),
-    PIPELINE(Operation.PIPELINE, 1);
+    PIPELINE(Operation.PIPELINE, 1),
+    BATCH_PIPELINE(Operation.PIPELINE, 1);
 
     static final int MAX_THREADS = 16;
 
@@ -37,12 +38,21 @@ public enum Row {
 
     /** Whether it uses a queue rather than a map or a lock. */
     public boolean usesQueue() {
-        return operation == Operation.SEND || operation == Operation.PIPELINE;
+        return operation == Operation.SEND || isPipeline();
+    }
+
+    /** Whether a consumer acknowledges the elements while they are sent. */
+    public boolean isPipeline() {
+        return operation == Operation.PIPELINE;
     }
 
     @Override
     public String toString() {
         String name = operation.name().toLowerCase(Locale.ROOT);
-        return this == PIPELINE ? name : name + ", " + threads + (threads == 1 ? " thread" : " threads");
+        return switch (this) {
+            case PIPELINE -> name;
+            case BATCH_PIPELINE -> name + ", batches";
+            default -> name + ", " + threads + (threads == 1 ? " thread" : " threads");
+        };
     }
 }
