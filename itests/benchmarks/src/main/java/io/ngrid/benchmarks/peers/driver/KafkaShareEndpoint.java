@@ -2,16 +2,19 @@ package io.ngrid.benchmarks.peers.driver;
 
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -22,6 +25,9 @@ final class KafkaShareEndpoint extends KafkaEndpoint {
     private final Admin admin;
     private final KafkaShareConsumer<byte[], byte[]> consumer;
     private volatile @Nullable Exception refusal;
+
+    /** The records whose acknowledgements have no answer yet. */
+    private final AtomicLong unconfirmed = new AtomicLong();
 
     KafkaShareEndpoint(Map<String, Object> common, String topic, Admin admin) throws Exception {
         super(common, topic);
@@ -39,24 +45,35 @@ final class KafkaShareEndpoint extends KafkaEndpoint {
             if (failure != null) {
                 refusal = failure;
             }
+            offsets.values().forEach(answered -> unconfirmed.addAndGet(-answered.size()));
         });
         consumer.subscribe(List.of(topic));
         offer(new byte[1]); // the group has no state until it has delivered a record
-        await("the share group delivers")
-                .atMost(Driver.START_TIMEOUT)
-                .until(() -> !consumer.poll(POLL_TIMEOUT).isEmpty());
+        await("the share group delivers").atMost(Driver.START_TIMEOUT).until(() -> {
+            poll(first -> {});
+            return unconfirmed.get() > 0;
+        });
         commit();
     }
 
     /** Each poll acknowledges the records of the previous one. */
     @Override
     void poll(Consumer<byte[]> handler) {
-        consumer.poll(POLL_TIMEOUT).forEach(received -> handler.accept(received.value()));
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL_TIMEOUT);
+        unconfirmed.addAndGet(records.count());
+        records.forEach(received -> handler.accept(received.value()));
     }
 
     @Override
     void commit() {
-        consumer.commitSync().values().forEach(result -> result.ifPresent(failure -> refusal = failure));
+        // A commit does not wait for the acknowledgements that a fetch has carried, but it runs their callbacks.
+        await("the share group answers all acknowledgements")
+                .pollDelay(Duration.ZERO)
+                .atMost(Driver.START_TIMEOUT)
+                .until(() -> {
+                    var unused = consumer.commitSync(); // the callback gets the same results
+                    return unconfirmed.get() == 0;
+                });
         if (refusal != null) {
             throw new IllegalStateException("the share group has refused an acknowledgement", refusal);
         }
