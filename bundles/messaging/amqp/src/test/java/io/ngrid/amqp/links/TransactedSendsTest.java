@@ -255,6 +255,50 @@ class TransactedSendsTest extends LinksFixture {
     }
 
     @Test
+    void aCommitThatAnOutageFailsWaitsForItsEnd() throws Exception {
+        DistributedQueue<String> queue = queue();
+        Session session = open();
+        MessageProducer producer = producer(session);
+        send(session, producer, List.of("a"));
+        network.answers.hold();
+        network.cut();
+        await().until(() -> network.connections() == 2);
+
+        Caller commit = new Caller(session::commit).awaitBlocked();
+        network.answers.release();
+
+        assertThat(commit.join()).isInstanceOf(TransactionRolledBackException.class);
+        assertStartsClean(session, producer, queue);
+    }
+
+    @Test
+    void aFailedCommitWaitsForCompletionListeners() throws Exception {
+        queue();
+        Session session = open();
+        CompletableFuture<Boolean> entered = new CompletableFuture<>();
+        CompletableFuture<Boolean> gate = new CompletableFuture<>();
+        producer(session).send(session.createTextMessage(TOO_LARGE), new CompletionListener() {
+            @Override
+            public void onCompletion(Message message) {}
+
+            @Override
+            public void onException(Message message, Exception exception) {
+                entered.complete(true);
+                gate.join();
+            }
+        });
+        entered.join();
+
+        Caller commit = new Caller(session::commit);
+        await().until(() -> commit.hasEnded() || commit.isIn("awaitCompletionsOfTransaction"));
+        boolean returnedEarly = commit.hasEnded();
+        gate.complete(true);
+
+        assertThat(returnedEarly).isFalse();
+        assertThat(commit.join()).isInstanceOf(TransactionRolledBackException.class);
+    }
+
+    @Test
     void aDeletedQueueFailsTheCommit() throws Exception {
         DistributedQueue<String> other = queue(name + "-other", settings -> settings);
         queue();

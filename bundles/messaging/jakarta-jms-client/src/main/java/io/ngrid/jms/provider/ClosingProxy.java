@@ -179,14 +179,16 @@ public final class ClosingProxy implements InvocationHandler {
             var unused = forward(method, arguments);
         } catch (TransactionRolledBackException | TransactionRolledBackRuntimeException e) {
             TransactionRolledBackException explained = sent == null ? null : sent.explain(e);
-            if (explained != null) {
-                throw e instanceof JMSException ? explained : JmsExceptionSupport.createRuntimeException(explained);
-            } else if (!isEmpty) {
-                throw e;
+            if (explained != null || !isEmpty) {
+                if (current != null) {
+                    provider.awaitReconnection(current);
+                }
+                throw explained == null ? e : e instanceof JMSException ? explained : JmsExceptionSupport.createRuntimeException(explained);
             }
-        }
-        if (current != null) {
-            provider.awaitCompletionsOfTransaction(current);
+        } finally {
+            if (current != null) {
+                provider.awaitCompletionsOfTransaction(current);
+            }
         }
     }
 

@@ -350,16 +350,35 @@ public class NGridProvider extends FailoverProvider {
         whileOnline(consumer, request, result -> super.pull(consumer, 0, resources.draining(consumer, result)));
     }
 
+    /** Blocks until there is a physical connection. Returns why there is none, or null. */
+    private @Nullable ProviderException awaitOnline(Limit limit) {
+        if (online) {
+            return null;
+        }
+        Limit.Reached reconnected = new Limit.Reached("it has a connection");
+        ProviderException end = lifetime.await(limit.or(interrupted -> online ? reconnected : null), result -> {});
+        return reconnected.equals(end) ? null : end;
+    }
+
+    /**
+     * Delays the failure of a commit like a send. Without a connection, Qpid JMS skips the sends of each further transaction and rolls it
+     * back immediately, so an application that retries would use up its attempts.
+     */
+    void awaitReconnection(JmsSession session) {
+        long timeoutMillis = session.getConnection().getSendTimeout();
+        Limit timeout = timeoutMillis > 0 ? Limit.after(Duration.ofMillis(timeoutMillis)) : Limit.NONE;
+        JmsSessionId id = QpidSessionAccess.id(session);
+        var unused = awaitOnline(closes.limit(id).or(resources.untilClosed(id)).or(timeout).orInterrupt(Duration.ZERO));
+    }
+
     /** Requests one message, and blocks until it arrives. Returns why it has not, or null. */
     private @Nullable ProviderException awaitMessage(JmsConsumerId consumer, long timeoutMillis) {
         Limit timeout = timeoutMillis < 0 ? Limit.NONE : Limit.after(Duration.ofMillis(timeoutMillis));
         Limit limit = resources.untilClosed(consumer).orInterrupt(Duration.ZERO).or(timeout);
-        if (!online) { // the failover provider would keep the request of each receive until the outage ends
-            Limit.Reached reconnected = new Limit.Reached("it has a connection");
-            ProviderException end = lifetime.await(limit.or(interrupted -> online ? reconnected : null), result -> {});
-            if (!reconnected.equals(end)) {
-                return end;
-            }
+        // The failover provider would keep the request of each receive until the outage ends.
+        ProviderException end = awaitOnline(limit);
+        if (end != null) {
+            return end;
         }
         // The credit of an interrupted receive can bring a message just before this request.
         Limit untilBuffered =
