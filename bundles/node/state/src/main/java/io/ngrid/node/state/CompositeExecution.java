@@ -66,7 +66,7 @@ final class CompositeExecution implements CompositeAction.Handler {
         }
         Execution.Savepoint before = execution.savepoint();
         Result failure = firstFailure(steps, CompositeExecution::isCheck);
-        failure = failure != null ? failure : firstFailure(steps, step -> step instanceof DeliveryAction.Ack);
+        failure = failure != null ? failure : acknowledge(steps);
         // A duplicate takes precedence over a full queue, even in an earlier part [Q26].
         failure = failure != null
                 ? failure
@@ -89,6 +89,16 @@ final class CompositeExecution implements CompositeAction.Handler {
             return failure;
         }
         return new Result.Step(Verdict.DONE, 0);
+    }
+
+    /** Several acks change their queue in place. A new editor copies what it changes, so the savepoint stays intact. */
+    private @Nullable Result acknowledge(List<Action> steps) {
+        if (steps.size() > 1 && steps.get(1) instanceof DeliveryAction.Ack second) {
+            execution.edit(second.delivery().queue());
+        }
+        Result failure = firstFailure(steps, step -> step instanceof DeliveryAction.Ack);
+        execution.edit(null);
+        return failure;
     }
 
     private static boolean isCheck(Action step) {

@@ -585,7 +585,7 @@ final class Execution implements Action.Executor {
     }
 
     /** Ends the editing of another queue, and begins that of this one unless making room in it could roll back. */
-    private void edit(@Nullable String name) {
+    void edit(@Nullable String name) {
         if (Objects.equals(name, edited)) {
             return;
         }
