@@ -13,7 +13,6 @@ import org.osgi.annotation.versioning.ConsumerType;
  * @since 1.12
  */
 @ConsumerType
-@FunctionalInterface
 public interface BatchListener<E> extends QueueListener<E> {
     /**
      * Processes a batch.

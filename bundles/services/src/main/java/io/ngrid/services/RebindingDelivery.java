@@ -166,6 +166,11 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
         proxy().ack();
     }
 
+    @Override
+    public boolean deferAck() {
+        return current() instanceof WorkerDelivery own && own.deferAck();
+    }
+
     /** Starts nothing while the node is being replaced. If the node closes without executing it, it is repeated on the next one. */
     @Override
     public @Nullable PendingAck startAck(List<AtomicPart> parts, boolean withNext) {

@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
@@ -49,7 +50,8 @@ record Acknowledgements<E>(DeliverySettler settler, Redeliveries<E> redeliveries
         };
     }
 
-    private Runnable startPlain(List<HeldDelivery<E>> plain, boolean withNext) {
+    /** Like {@link #start}, for elements without added parts. */
+    Runnable startPlain(List<HeldDelivery<E>> plain, boolean withNext) {
         if (plain.size() <= 1) {
             return plain.isEmpty() ? DONE : startOne(plain.get(0), withNext, false);
         }
@@ -98,8 +100,11 @@ record Acknowledgements<E>(DeliverySettler settler, Redeliveries<E> redeliveries
             Failure failure = null;
             try {
                 AtomicResult unused = started.await();
+            } catch (StaleDeliveryException e) {
+                settler.logStale(tracking.held(), "acknowledge");
+                return;
             } catch (RuntimeException e) {
-                failure = Failure.of(e);
+                failure = Failure.ofStep(e);
             }
             if (redeliveries.returnUnlessDone(tracking, failure)) {
                 duplicates.add(tracking.held());

@@ -83,7 +83,6 @@ public final class Consumption<E> implements QueueConsumer {
         QueueOrder order = new QueueOrder(queue);
         Receiver<E> receiver = new Receiver<>(
                 queue, settings, batches, buffer, leases, order, new OutageLog(this.queue, "receive"), closing, this::close);
-        this.acknowledger = new Acknowledger<>(prefetch, leases);
         Redeliveries<E> redeliveries = new Redeliveries<>(
                 settings,
                 buffer,
@@ -93,6 +92,8 @@ public final class Consumption<E> implements QueueConsumer {
                 new FailureLog(this.queue, listenerName),
                 new UncountedReturns(),
                 new Refusals(new OutageLog(this.queue, "complete elements"), closing));
+        Acknowledgements<E> acknowledgements = new Acknowledgements<>(settlement, redeliveries);
+        this.acknowledger = new Acknowledger<>(prefetch, leases, acknowledgements);
         this.supervisor = new Supervisor<>(
                 this.queue,
                 listener.getClass(),
@@ -103,7 +104,7 @@ public final class Consumption<E> implements QueueConsumer {
                         buffer,
                         leases,
                         receiver,
-                        new Acknowledgements<>(settlement, redeliveries),
+acknowledgements,
                         acknowledger,
                         redeliveries,
                         new FailureLog(this.queue, listenerName),

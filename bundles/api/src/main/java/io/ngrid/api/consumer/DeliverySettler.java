@@ -50,11 +50,7 @@ final class DeliverySettler {
                 return;
             } catch (StaleDeliveryException e) {
                 if (!maybeExecuted) {
-                    LOG.warn(
-                            "queue={} {}: cannot {} the element because its lease has expired or it was removed; it will be redelivered if it still exists",
-                            queue,
-                            held,
-                            action);
+                    logStale(held, action);
                 }
                 return;
             } catch (NotExecutedException | OutcomeUnknownException e) {
@@ -78,6 +74,14 @@ final class DeliverySettler {
                 return;
             }
         }
+    }
+
+    void logStale(HeldDelivery<?> held, String action) {
+        LOG.warn(
+                "queue={} {}: cannot {} the element because its lease has expired or it was removed; it will be redelivered if it still exists",
+                queue,
+                held,
+                action);
     }
 
     private boolean awaitRetry(int failures) {

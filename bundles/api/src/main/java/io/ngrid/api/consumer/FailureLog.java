@@ -21,22 +21,22 @@ final class FailureLog {
         this.listener = listener;
     }
 
-    /** Returns whether the log has the stack trace. */
-    synchronized boolean failed(HeldDelivery<?> held, Duration pause, FailureReason failure, long nowNanos) {
+    /**
+     * Returns whether the log has the stack trace.
+     *
+     * @param subject what has failed
+     */
+    synchronized boolean failed(HeldDelivery<?> held, String subject, Duration pause, FailureReason failure, long nowNanos) {
         TraceLimiter.Decision decision = limiter.decide(failure, nowNanos);
         if (decision == TraceLimiter.Decision.LOG) {
             LOG.warn(
-                    "queue={} {} pause={} others_since_last_told={} listener={}: its listener failed",
-                    queue,
-                    held,
-                    pause,
-                    suppressed,
-                    listener,
+                    "queue={} {} pause={} others_since_last_told={} listener={}: {} failed",
+ queue, held, pause, suppressed, listener, subject,
                     failure.trace());
             suppressed = 0;
         } else {
             suppressed++;
-            LOG.debug("queue={} {} pause={}: its listener failed", queue, held, pause, failure.trace());
+            LOG.debug("queue={} {} pause={}: {} failed", queue, held, pause, subject, failure.trace());
         }
         return decision != TraceLimiter.Decision.OMIT;
     }

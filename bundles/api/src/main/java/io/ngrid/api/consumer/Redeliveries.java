@@ -17,13 +17,21 @@ record Redeliveries<E>(
         Refusals refusals) {
 
     /** An exception thrown by a listener or by its step. Describing it runs application code, which can itself fail or hang. */
-    record Failure(FailureReason reason, @Nullable Throwable refusal) {
-        static Failure of(Throwable thrown) {
+    record Failure(String subject, FailureReason reason, @Nullable Throwable refusal) {
+        static Failure ofListener(Throwable thrown) {
+            return of("its listener", thrown);
+        }
+
+        static Failure ofStep(Throwable thrown) {
+            return of("the step with its parts from addToAck", thrown);
+        }
+
+        private static Failure of(String subject, Throwable thrown) {
             FailureReason reason = FailureReason.of(thrown);
             try {
-                return new Failure(reason, Refusals.find(thrown));
+                return new Failure(subject, reason, Refusals.find(thrown));
             } catch (Throwable e) {
-                return new Failure(reason, null);
+                return new Failure(subject, reason, null);
             }
         }
     }
@@ -39,7 +47,7 @@ record Redeliveries<E>(
             release(tracking, count);
         } else if (failure != null) {
             Duration pause = pause(held);
-            boolean logged = failures.failed(held, pause, failure.reason(), System.nanoTime());
+            boolean logged = failures.failed(held, failure.subject(), pause, failure.reason(), System.nanoTime());
             String reason = failure.reason().text(logged ? traceNote(held) : "");
             retry(tracking, pause, reason, failure.reason().stackTrace());
         } else if (unfinished && !tracking.isSettled()) {

@@ -78,6 +78,11 @@ record Worker<E>(
                 return null;
             }
             boolean receive = receivesNext(batch, early, start);
+            if (!receive && mayCollect(batch, finished.get(0)) && acknowledger.collect(batch.last())) {
+                owned = List.of();
+                return null;
+            }
+            acknowledger.sendCollected(); // so that earlier elements do not wait for this one
             Runnable acknowledged = acknowledgements.start(finished, receive);
             if (!(batch.last().delivery() instanceof WorkerDelivery)) {
                 buffer.finished(start); // includes the acknowledgement, because no prefetch saves this wait
@@ -98,6 +103,13 @@ record Worker<E>(
         buffer.finished(start);
         // On an empty queue, a receive behind an acknowledgement would cost a log entry and gain nothing.
         return !early.isRequested() && buffer.mayBypass() && !leases.hasUnconfirmedReleases() && delivery.hasBacklog();
+    }
+
+    private static boolean mayCollect(HeldBatch<?> batch, TrackingDelivery<?> finished) {
+        return batch.elements().size() == 1
+                && !finished.hasAddedParts()
+                && finished.delegate() instanceof WorkerDelivery own
+                && own.deferAck();
     }
 
     private @Nullable HeldBatch<E> await(ConsumerThread thread, Runnable acknowledged, boolean receive) {
@@ -182,7 +194,7 @@ record Worker<E>(
             TrackingDelivery.pass(started, listener);
         } catch (Throwable e) { // including Errors: retry the element and keep the thread
             span.fail(e);
-            failure = Failure.of(e);
+            failure = Failure.ofListener(e);
         }
         ConsumerThread.Abort abort = thread.exit();
         started.forEach(tracking -> tracking.held().end());

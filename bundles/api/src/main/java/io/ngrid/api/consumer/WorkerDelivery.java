@@ -115,6 +115,16 @@ public interface WorkerDelivery {
     }
 
     /**
+     * Ends the handling, if the acknowledgement may follow later. It may not if another call probably waits for it.
+     *
+     * @return whether it may follow later
+     * @since 1.12
+     */
+    default boolean deferAck() {
+        return false;
+    }
+
+    /**
      * Starts the acknowledgement. It takes effect before later calls of the current thread. Unlike
      * {@link Delivery#ackAsync}, it does not depend on the threads that run the application's callbacks.
      *

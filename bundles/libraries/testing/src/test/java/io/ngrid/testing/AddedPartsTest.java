@@ -175,6 +175,22 @@ class AddedPartsTest {
     }
 
     @Test
+    void theLogDoesNotBlameTheListenerForItsStep() {
+        totals.put("text", "no number");
+        orders.offerAll(List.of("deleted", "rejected"));
+        try (LogCapture log = LogCapture.start()) {
+            run(Kind.DEFAULT, false, order -> {
+                orders.admin().delete(1);
+                order.addToAck(totals.adding("text", 1));
+            });
+
+            assertThat(log.text())
+                    .contains("sequence=1 attempt=1: cannot acknowledge", "its parts from addToAck failed")
+                    .doesNotContain("its listener failed");
+        }
+    }
+
+    @Test
     void noOtherAcknowledgementCanDropTheParts() {
         orders.offer("a");
 

@@ -179,6 +179,13 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     @Override
+    public boolean deferAck() {
+        handling.end(System.nanoTime(), true);
+        GridState state = client.state();
+        return envelope.orderingKey() == null && state != null && ExpectedElements.ignoresAcks(state, id.queue());
+    }
+
+    @Override
     public PendingAck startAck(List<AtomicPart> others, boolean withNext) {
         if (!others.isEmpty()) {
             return startStep(others, withNext);
