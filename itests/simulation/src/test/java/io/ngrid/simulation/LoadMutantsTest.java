@@ -148,8 +148,8 @@ class LoadMutantsTest {
                             "218",
                             "requests that wait for a lagging voter's disk fill its window",
                             "replication/src/main/java/io/ngrid/replication/core/Progress.java",
-                            "next <= commitIndex ? catchUpBytes() : 0",
-                            "0"),
+                            "? catchUpBytes() : 0",
+                            "? 0 : 0"),
                     LOAD + "voterWithAnEquallyFastDiskKeepsUp"));
 
     static List<MutationCase> selected() {

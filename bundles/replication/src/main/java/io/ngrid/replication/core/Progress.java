@@ -324,7 +324,7 @@ final class Progress {
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
-        long atDisk = Math.max(arrivedBytes, next <= commitIndex ? catchUpBytes() : 0);
+        long atDisk = Math.max(arrivedBytes, backlogBytes(commitIndex) > window.limit() ? catchUpBytes() : 0);
         long room = Math.min(window.limit() + atDisk, local.options.maxInFlightBytes()) - inFlightBytes;
         if (room <= 0) {
             windowFull = true;
@@ -357,7 +357,7 @@ final class Progress {
     }
 
     /**
-     * What a follower that lacks committed entries may have in flight beyond its window: the batch that its disk is writing, and the next one.
+     * What a follower with a backlog of more than its window may also have in flight: the batch that its disk is writing, and the next one.
      * Otherwise a small window would cost it more fsyncs than the quorum needs, and it would fall behind on an equally fast disk [R7].
      */
     private long catchUpBytes() {
