@@ -217,6 +217,16 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
+    public boolean isLastAttempt() {
+        return latest() instanceof WorkerDelivery own && own.isLastAttempt();
+    }
+
+    @Override
+    public boolean delaysOthers() {
+        return latest() instanceof WorkerDelivery own && own.delaysOthers();
+    }
+
+    @Override
     public boolean isDeliveredAlone() {
         return latest() instanceof WorkerDelivery own && own.isDeliveredAlone();
     }

@@ -23,17 +23,17 @@ public record BatchLimits(int max, long waitNanos) {
      *
      * @param settings the settings of its consumer
      * @param listener the listener
+     * @param source identifies the listener in the error message
      * @return the limits
      * @throws ConfigurationException if the settings ask for batches, and the listener cannot take them
      */
-    public static BatchLimits of(ConsumerSettings settings, QueueListener<?> listener) {
+    public static BatchLimits of(ConsumerSettings settings, QueueListener<?> listener, String source) {
         if (listener instanceof BatchListener) {
             return new BatchLimits(
                     Objects.requireNonNullElse(settings.batchMax(), ConsumerSettings.DEFAULT_BATCH_MAX),
                     Objects.requireNonNullElse(settings.batchWait(), Duration.ZERO).toNanos());
         } else if (settings.batchMax() != null || settings.batchWait() != null) {
-            throw new ConfigurationException("batch.max and batch.wait are not allowed for the listener "
-                    + listener.getClass().getName() + "; remove them, or implement " + BatchListener.class.getName());
+            throw new ConfigurationException(source + " is no BatchListener, so it cannot have the settings batch.max and batch.wait; remove them, or implement " + BatchListener.class.getName());
         }
         return new BatchLimits(1, 0);
     }

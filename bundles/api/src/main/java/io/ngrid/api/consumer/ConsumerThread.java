@@ -39,6 +39,11 @@ final class ConsumerThread {
     private long startNanos;
     private boolean busy;
 
+    /** Whether the worker receives during the call of its listener, which stays the current call. */
+    private boolean receivesInListener;
+
+    private volatile @Nullable EarlyReceive<?> early;
+
     /** Created by a waiting caller. A monitor would pin a virtual thread, and a lock can fail on a full heap [D5]. */
     private @Nullable CountDownLatch change;
 
@@ -107,7 +112,27 @@ final class ConsumerThread {
     }
 
     synchronized void enterReceive() {
-        enter(RECEIVE);
+        receivesInListener = call != null;
+        if (!receivesInListener) {
+            enter(RECEIVE);
+        }
+    }
+
+    /** Ends a receive, and returns whether it was interrupted. */
+    synchronized boolean exitReceive() {
+        Abort reason = receivesInListener ? abort : exit();
+        receivesInListener = false;
+        return reason != Abort.NONE;
+    }
+
+    void setEarlyReceive(EarlyReceive<?> value) {
+        early = value;
+    }
+
+    /** Null unless this is a worker thread. */
+    @Nullable
+    EarlyReceive<?> earlyReceive() {
+        return early;
     }
 
     /** Begins a call that is timed from the start, because it consists entirely of application code. */
@@ -150,7 +175,7 @@ final class ConsumerThread {
     }
 
     synchronized boolean isInListener() {
-        return call != null && !RECEIVE.equals(call);
+        return call != null && !RECEIVE.equals(call) && !receivesInListener;
     }
 
     /** Times a receive only while it is decoding, because it may also wait for an element or for the cluster. */

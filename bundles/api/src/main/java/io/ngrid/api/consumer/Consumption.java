@@ -70,7 +70,8 @@ public final class Consumption<E> implements QueueConsumer {
         this.queue = queue.name();
         this.timeouts = timeouts;
         this.tickNanos = settings.lease().toNanos() / 3;
-        BatchLimits batches = BatchLimits.of(settings, listener);
+        String listenerName = listener.getClass().getName();
+        BatchLimits batches = BatchLimits.of(settings, listener, listenerName);
         int prefetch = batches.batchesFor(settings.prefetch());
         AutoPrefetch auto =
                 settings.autoPrefetch() ? new AutoPrefetch(settings.concurrency(), prefetch, System.nanoTime()) : null;
@@ -79,7 +80,6 @@ public final class Consumption<E> implements QueueConsumer {
         this.leases = new LeaseKeeper<>(this.queue, settings);
         DeliverySettler settlement =
                 new DeliverySettler(this.queue, new OutageLog(this.queue, "settle elements"), stopRetrying);
-        String listenerName = listener.getClass().getName();
         QueueOrder order = new QueueOrder(queue);
         Receiver<E> receiver = new Receiver<>(
                 queue, settings, batches, buffer, leases, order, new OutageLog(this.queue, "receive"), closing, this::close);
@@ -170,6 +170,19 @@ acknowledgements,
     }
 
     /**
+     * Must precede each call to the cluster, so that a listener does not notice an element that its worker has received early.
+     *
+     * @since 1.12
+     */
+    public static void beforeCall() {
+        ConsumerThread thread = ConsumerThread.current();
+        EarlyReceive<?> early = thread == null ? null : thread.earlyReceive();
+        if (early != null) {
+            early.beforeCall();
+        }
+    }
+
+    /**
      * Decodes an element for a queue. If the current thread is receiving for a consumer, that consumer interrupts a codec
      * that hangs. This also works through the proxies and wrappers between the consumer and the queue.
      *
@@ -225,6 +238,7 @@ acknowledgements,
             } else if (!closed.await(wait, TimeUnit.NANOSECONDS)) {
                 releaseIfQueuePaused();
                 buffer.releaseIfOverdue(System.nanoTime(), leases::releaseBatches);
+                supervisor.releaseOverdue(System.nanoTime());
                 supervisor.replaceEndedThreads();
             }
         }

@@ -1,77 +1,141 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Requests the next element of a worker without prefetch when its listener acknowledges the current one, so that both calls share a commit.
- * That element waits until the listener has returned, so it is requested only if the previous call returned soon after its acknowledgement.
- * Each worker thread has one, and only that thread changes it.
+ * Receives the next element of a worker without prefetch together with an acknowledgement of its listener, so that both share a commit.
+ *
+ * <p>The listener must not notice that. The element is therefore released before any further call that the listener makes to NGrid, and if the
+ * listener continues for long. After either, the thread receives nothing early until a listener has done neither. Each worker thread has one.
  */
 final class EarlyReceive<E> {
     /** A listener that continues for longer gains little from a saved commit, and would keep the element from other workers. */
     static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final Thread owner = Thread.currentThread();
-    private final PrefetchBuffer<HeldBatch<E>> buffer;
-    private final LeaseKeeper<E> leases;
+    private final ConsumerThread thread;
+    private final Receiver<E> receiver;
 
-    private boolean returnsSoon;
-    private boolean requested;
-    private boolean answered;
-    private long answeredNanos;
+    /** Held during a release, so that the worker does not receive the element's successor before that release is known. */
+    private final ReentrantLock lock = new ReentrantLock();
 
-    EarlyReceive(PrefetchBuffer<HeldBatch<E>> buffer, LeaseKeeper<E> leases) {
-        this.buffer = buffer;
-        this.leases = leases;
+    private volatile @Nullable HeldDelivery<E> next;
+    private volatile long acknowledgedNanos;
+
+    // Only on the worker thread.
+    private boolean isExpectedToEnd;
+    private boolean endsWithAck;
+
+    EarlyReceive(ConsumerThread thread, Receiver<E> receiver) {
+        this.thread = thread;
+        this.receiver = receiver;
     }
 
-    /** Whether the acknowledgement that the listener is about to send should be followed by {@link #request}. */
-    boolean isWanted(WorkerDelivery delivery) {
-        return isOwner()
-                && returnsSoon
-                && !requested
-                && buffer.mayBypass()
-                && !leases.hasUnconfirmedReleases()
-                && delivery.allowsEarlyReceive();
-    }
-
-    void request() {
-        requested = true;
-        buffer.requestEarly();
-    }
-
-    /** Records that an acknowledgement of the listener has its result. */
-    void onAnswered() {
-        if (isOwner()) {
-            answered = true;
-            answeredNanos = System.nanoTime();
+    /**
+     * Sends an acknowledgement of the listener, and waits for it.
+     *
+     * @param alone does the same without a receive
+     */
+    AtomicResult acknowledge(Delivery<E> delivery, List<AtomicPart> parts, Supplier<AtomicResult> alone) {
+        if (!thread.thread().equals(Thread.currentThread())) {
+            return alone.get();
+        }
+        beforeCall();
+        boolean done = false;
+        try {
+            PendingAck started = isExpectedToEnd
+                            && !Thread.currentThread().isInterrupted()
+                            && receiver.mayBypass()
+                            && delivery instanceof WorkerDelivery own
+                            && own.allowsEarlyReceive()
+                    ? own.startAck(parts, true)
+                    : null;
+            AtomicResult result = started == null ? alone.get() : awaitWithReceive(started);
+            done = result.isDone();
+            return result;
+        } finally {
+            acknowledgedNanos = System.nanoTime();
+            endsWithAck = done;
+            if (!done) {
+                isExpectedToEnd = false;
+                release();
+            }
         }
     }
 
-    /** @param acknowledged false if the element returns to the queue, where it precedes the one that was requested */
-    void onCallEnded(boolean acknowledged) {
-        if (answered) {
-            returnsSoon = acknowledged && System.nanoTime() - answeredNanos <= MAX_REST_NANOS;
-            answered = false;
+    private AtomicResult awaitWithReceive(PendingAck started) {
+        Receiver.OpenBatch<E> received = receiver.receiveReady(thread);
+        HeldDelivery<E> held = received == null ? null : received.elements().get(0);
+        try {
+            return started.await();
+        } finally {
+            acknowledgedNanos = System.nanoTime();
+            next = held;
+            // A crash of the listener costs that element an attempt, which must not be its last.
+            if (held != null && held.delivery() instanceof WorkerDelivery own && own.isLastAttempt()) {
+                release();
+            }
         }
-        if (requested && !acknowledged) {
-            buffer.cancelEarly(leases::releaseBatches);
+    }
+
+    /** Called on the worker thread. The calls of one thread take effect in order, so this one sees the released element. */
+    void beforeCall() {
+        if (endsWithAck) {
+            endsWithAck = false;
+            isExpectedToEnd = false;
+            release();
         }
     }
 
-    /** Whether the thread must take its next element from the buffer, because a receive of its own could overtake that one. */
-    boolean isRequested() {
-        return requested;
+    /** Called when the listener has ended. Returns the next element, if the worker has one. */
+    @Nullable
+    HeldDelivery<E> take() {
+        if (!endsWithAck) {
+            return null;
+        }
+        endsWithAck = false;
+        lock.lock();
+        try {
+            isExpectedToEnd = !isOverdue(System.nanoTime());
+            if (!isExpectedToEnd) {
+                release();
+            }
+            HeldDelivery<E> taken = next;
+            next = null;
+            return taken;
+        } finally {
+            lock.unlock();
+        }
     }
 
-    /** Like {@link #isRequested}, and resets the request. */
-    boolean takeRequest() {
-        boolean result = requested;
-        requested = false;
-        return result;
+    /** Any thread. */
+    void releaseIfOverdue(long nowNanos) {
+        if (next != null && isOverdue(nowNanos)) {
+            release();
+        }
     }
 
-    private boolean isOwner() {
-        return owner.equals(Thread.currentThread());
+    private boolean isOverdue(long nowNanos) {
+        return nowNanos - acknowledgedNanos > MAX_REST_NANOS;
+    }
+
+    private void release() {
+        lock.lock();
+        try {
+            HeldDelivery<E> released = next;
+            next = null;
+            if (released != null) {
+                receiver.leases().release(List.of(released));
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.ngrid.api.consumer;
 
-import java.util.function.BooleanSupplier;
 import java.util.concurrent.locks.LockSupport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,11 +26,6 @@ final class PrefetchBuffer<T> {
     private final LimitedPrefetch limited = new LimitedPrefetch();
     private volatile boolean isQueueLimited;
     private int idleWorkers;
-
-    /** The busy workers that count as idle; see {@link EarlyReceive}. */
-    private int earlyWorkers;
-
-    private long lastAddedNanos;
     private @Nullable Thread receiver;
     private boolean suspended;
     private boolean paused;
@@ -40,8 +34,8 @@ final class PrefetchBuffer<T> {
     /** Whether the receiver thread is between two calls of {@link #awaitDemand}. */
     private boolean receiving;
 
-    /** The number of threads that are releasing buffered elements. A new receive would return their successors. */
-    private int releasing;
+    /** Whether overdue elements are being released. A new receive would return their successors. */
+    private boolean releasing;
 
     /** Whether the current receive began before the buffer was released, so that its elements could overtake. */
     private boolean receiveOutdated;
@@ -113,7 +107,7 @@ final class PrefetchBuffer<T> {
                     System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RetryDelays.millisAfterFailedCalls(count));
             backoffs = count;
         }
-        receiveOutdated |= prefetch > 0; // without prefetch, that receive is for a concurrent worker
+        receiveOutdated = prefetch > 0; // without prefetch, that receive is for a concurrent worker
         return drain();
     }
 
@@ -128,8 +122,7 @@ final class PrefetchBuffer<T> {
     }
 
     private int demand() {
-        return suspended || paused || releasing > 0
- ? 0 : idleWorkers + earlyWorkers + limit() - buffered.size() - repeated.size();
+        return suspended || paused || releasing ? 0 : idleWorkers + limit() - buffered.size() - repeated.size();
     }
 
     private int limit() {
@@ -164,48 +157,25 @@ final class PrefetchBuffer<T> {
     synchronized boolean mayBypass() {
         return isAccepting()
                 && repeated.isEmpty()
-                && (auto == null ? prefetch == 0 : buffered.isEmpty() && !receiving && releasing == 0 && limit() == 0);
+                && (auto == null ? prefetch == 0 : buffered.isEmpty() && !receiving && !releasing && limit() == 0);
     }
 
-    /** Requests an element for a worker that will soon be idle. */
-    synchronized void requestEarly() {
-        earlyWorkers++;
-        wakeReceiver();
-    }
-
-    /** Withdraws all early requests, and passes the buffered elements to {@code release}. */
-    void cancelEarly(Consumer<List<T>> release) {
-        releaseIf(() -> true, release);
-    }
-
-    /** Passes all buffered elements to {@code release} if the oldest has waited too long, unless the prefetch is a fixed number above 0. */
+    /** With automatic prefetch, passes all buffered elements to {@code release} if the oldest has waited too long. */
     void releaseIfOverdue(long nowNanos, Consumer<List<T>> release) {
-        releaseIf(() -> repeated.isEmpty() && isOverdue(nowNanos), release);
-    }
-
-    private boolean isOverdue(long nowNanos) {
-        if (auto != null) {
-            return auto.checkOverdue(buffered.size(), nowNanos);
-        }
-        return prefetch == 0 && buffered.size() > idleWorkers && nowNanos - lastAddedNanos > AutoPrefetch.HORIZON_NANOS;
-    }
-
-    private void releaseIf(BooleanSupplier condition, Consumer<List<T>> release) {
-        List<T> elements;
+        List<T> overdue;
         synchronized (this) {
-            if (!condition.getAsBoolean()) {
+            if (auto == null || !repeated.isEmpty() || !auto.checkOverdue(buffered.size(), nowNanos)) {
                 return;
             }
-            elements = drainPrefetched();
-            earlyWorkers = 0;
-            releasing++;
+            overdue = drain();
+            releasing = true;
             receiveOutdated = true;
         }
         try {
-            release.accept(elements);
+            release.accept(overdue);
         } finally {
             synchronized (this) {
-                releasing--;
+                releasing = false;
                 wakeReceiver();
             }
         }
@@ -222,9 +192,6 @@ final class PrefetchBuffer<T> {
         buffered.addAll(elements);
         if (auto != null) {
             auto.added(elements.size(), bytes);
-        }
-        if (!elements.isEmpty()) {
-            lastAddedNanos = System.nanoTime();
         }
         wakeWorkers(elements.size());
         return true;
@@ -247,16 +214,9 @@ final class PrefetchBuffer<T> {
         }
     }
 
-    /**
-     * Waits for an element. Returns null if the buffer is closed.
-     *
-     * @param requested whether the worker has called {@link #requestEarly} since it last took one
-     */
-    synchronized @Nullable T take(boolean requested) throws InterruptedException {
+    /** Waits for an element. Returns null if the buffer is closed. */
+    synchronized @Nullable T take() throws InterruptedException {
         idleWorkers++;
-        if (requested && earlyWorkers > 0) {
-            earlyWorkers--;
-        }
         wakeReceiver();
         try {
             while (!closed && isEmpty()) {

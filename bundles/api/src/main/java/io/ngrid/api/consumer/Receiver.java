@@ -32,6 +32,10 @@ record Receiver<E>(
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
     private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
 
+    // A batch waits in growing slices, because the replica can show only later that no element will follow.
+    private static final long FIRST_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /**
      * Karaf starts a feature's bundles before it reads the feature's files, so a worker can start just before its queue is
      * declared. With the backoff, this many failures last about 6 s.
@@ -139,23 +143,31 @@ record Receiver<E>(
     HeldBatch<E> complete(ConsumerThread thread, OpenBatch<E> open) {
         List<HeldDelivery<E>> batch = open.elements();
         boolean mayLackReadyElements = open.wasLimited();
-        while (batch.size() < order.limit(batches.max())
-                && !isDeliveredAlone(batch.get(0))
-                && !leases.hasUnconfirmedReleases()
-                && bytes(thread, open) < BatchLimits.MAX_BYTES) {
-            long remainingNanos = Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos()));
+        for (long sliceNanos = FIRST_SLICE_NANOS; mayGrow(thread, open); sliceNanos = Math.min(2 * sliceNanos, MAX_SLICE_NANOS)) {
+            boolean waits = !(batch.get(batch.size() - 1).delivery() instanceof WorkerDelivery own && own.delaysOthers());
+            long remainingNanos = waits ? Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos())) : 0;
             if (remainingNanos == 0 && !mayLackReadyElements) {
                 break;
             }
             mayLackReadyElements = false;
-            List<HeldDelivery<E>> more = tryReceive(thread, batches.max() - batch.size(), Duration.ofNanos(remainingNanos));
-            if (more.isEmpty() || !mayJoin(more, batch)) {
+            List<HeldDelivery<E>> more = tryReceive(thread, batches.max() - batch.size(), Duration.ofNanos(Math.min(remainingNanos, sliceNanos)));
+            if (more == null) {
+                break;
+            } else if (!more.isEmpty() && !mayJoin(more, batch)) {
                 leases.release(more);
                 break;
             }
             batch.addAll(more);
         }
         return new HeldBatch<>(batch);
+    }
+
+    private boolean mayGrow(ConsumerThread thread, OpenBatch<E> open) {
+        return open.elements().size() < order.limit(batches.max())
+                && !isDeliveredAlone(open.elements().get(0))
+                && buffer.isAccepting()
+                && !leases.hasUnconfirmedReleases()
+                && bytes(thread, open) < BatchLimits.MAX_BYTES;
     }
 
     /** One receive never has two elements of a key, but an element of the batch can have left the queue since it was received. */
@@ -191,6 +203,11 @@ record Receiver<E>(
         return bytes;
     }
 
+    /** Whether a worker may receive its next elements itself. */
+    boolean mayBypass() {
+        return buffer.mayBypass() && !leases.hasUnconfirmedReleases();
+    }
+
     /**
      * Receives the ready elements of a batch for the current worker thread, which saves two thread switches. Returns null if none is ready
      * or the call fails. The worker then turns to the buffer, and the receiver thread reports a lasting failure.
@@ -200,19 +217,25 @@ record Receiver<E>(
         long decodedBefore = thread.decodedBytes();
         boolean wasLimited = order.isStrict();
         List<HeldDelivery<E>> held = tryReceive(thread, batches.max(), Duration.ZERO);
-        if (!held.isEmpty() && buffer.isAccepting()) {
+        if (held == null) {
+            return null;
+        } else if (!held.isEmpty() && buffer.isAccepting()) {
             return new OpenBatch<>(new ArrayList<>(held), System.nanoTime(), decodedBefore, wasLimited);
         }
         leases.release(held);
         return null;
     }
 
-    private List<HeldDelivery<E>> tryReceive(ConsumerThread thread, int wanted, Duration wait) {
+    /** Returns null if the call fails. */
+    private @Nullable List<HeldDelivery<E>> tryReceive(ConsumerThread thread, int wanted, Duration wait) {
         try {
             return receive(thread, wanted, wait);
         } catch (InterruptedException | RuntimeException | Error e) {
             LOG.debug("queue={}: cannot receive further elements", queue.name(), Printable.trace(e));
-            return List.of();
+            if (e instanceof InterruptedException && thread.isInListener()) {
+                Thread.currentThread().interrupt(); // it was meant for the listener
+            }
+            return null;
         }
     }
 
@@ -227,7 +250,7 @@ record Receiver<E>(
         try { // a pause or close before enterReceive() found no call to interrupt
             received = buffer.isStopped() ? List.of() : queue.receive(order.limit(wanted), wait, settings.lease());
         } finally {
-            aborted = thread.exit() != ConsumerThread.Abort.NONE;
+            aborted = thread.exitReceive();
         }
         long sentAt = sentAt(received, asked);
         List<HeldDelivery<E>> held = received.stream()

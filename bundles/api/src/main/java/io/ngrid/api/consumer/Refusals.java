@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.NGridException;
 import java.util.concurrent.atomic.AtomicLong;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OverloadedException;
@@ -57,8 +58,7 @@ final class Refusals {
      */
     long refused(Throwable refusal, int returns) {
         log.failed("complete elements (their attempts do not count)", refusal);
-        if (returns > 1
-                || refusal instanceof CapacityReachedException) { // the capacity of one queue says nothing of others
+        if (returns > 1 || !(refusal instanceof NGridException)) { // a full queue or a conflict says nothing of others
             return 0;
         }
         int excess = consecutive.incrementAndGet() - WITHOUT_PAUSE;

@@ -148,6 +148,16 @@ final class Supervisor<E> {
         started.thread().start();
     }
 
+    /** Releases the elements that were received early for listeners that continue for long. */
+    void releaseOverdue(long nowNanos) {
+        for (ConsumerThread thread : workers()) {
+            EarlyReceive<?> early = thread.earlyReceive();
+            if (early != null) {
+                early.releaseIfOverdue(nowNanos);
+            }
+        }
+    }
+
     /** Stops starting threads and interrupts the current receives. */
     synchronized void stop() {
         stopped = true;

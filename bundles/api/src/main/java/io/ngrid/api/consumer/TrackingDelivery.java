@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.List;
 import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.BatchListener;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
@@ -34,7 +33,6 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private final Delivery<E> delivery;
     private final @Nullable EarlyReceive<E> early;
     private volatile boolean settled;
-    private volatile boolean acknowledged;
     private volatile boolean reportedLost;
 
     // Guarded by this.
@@ -94,18 +92,12 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         return step == Step.OPEN || (step == Step.NONE && reportedLost);
     }
 
-    /** Whether the listener has removed the element, or has returned so that the worker will. */
-    boolean isAcknowledged(boolean hasReturned) {
-        return acknowledged || (hasReturned && !settled && !isUnfinished());
-    }
-
     /** See {@link StepOutcomes#record}. */
     synchronized void recordStep(AtomicResult.@Nullable Status status) {
         step = status == AtomicResult.Status.DUPLICATE ? Step.DUPLICATE : Step.OPEN;
         refusal = status == AtomicResult.Status.FULL ? new CapacityReachedException() : null;
         if (status == AtomicResult.Status.DONE) {
             settled = true;
-            acknowledged = true;
         }
     }
 
@@ -208,25 +200,11 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
                 return AtomicResult.DONE;
             });
         });
-        acknowledged = true;
     }
 
     /** Sends an acknowledgement of the listener, if possible together with the receive of the next element. */
     private AtomicResult acknowledge(List<AtomicPart> parts, Supplier<AtomicResult> alone) {
-        if (early == null) {
-            return alone.get();
-        }
-        try {
-            PendingAck started =
-                    delivery instanceof WorkerDelivery own && early.isWanted(own) ? own.startAck(parts, true) : null;
-            if (started == null) {
-                return alone.get();
-            }
-            early.request();
-            return started.await();
-        } finally {
-            early.onAnswered();
-        }
+        return early == null ? alone.get() : early.acknowledge(delivery, parts, alone);
     }
 
     @Override
@@ -258,9 +236,11 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         PendingAck started = takeAddedParts().start(delivery, withNext);
         return () -> {
             AtomicResult result = step(started::await);
-            if (result.status() == AtomicResult.Status.LOCK_LOST) { // the listener cannot see this result
-                recordRefusal(new NotExecutedException("the lock of a part from holding() was no longer held when"
-                        + " the listener had returned; if the listener releases that lock, use ackWith instead of addToAck"));
+            if (result.status() == AtomicResult.Status.LOCK_LOST) { // only the log can report these results
+                recordRefusal("the lock of a part from holding() was no longer held when the listener had returned;"
+                        + " if the listener releases that lock, use ackWith instead of addToAck");
+            } else if (result.status() == AtomicResult.Status.CHANGED) {
+                recordRefusal("a part from expecting() has found another version; if that is frequent, use ackWith instead of addToAck, and repeat it");
             }
             return result;
         };
@@ -272,8 +252,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         return parts;
     }
 
-    private synchronized void recordRefusal(Throwable cause) {
-        refusal = cause;
+    private synchronized void recordRefusal(String reason) {
+        refusal = new IllegalStateException(reason);
     }
 
     @Override

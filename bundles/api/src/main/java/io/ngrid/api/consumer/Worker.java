@@ -29,9 +29,10 @@ record Worker<E>(
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
     void run(ConsumerThread thread) {
-        EarlyReceive<E> early = new EarlyReceive<>(buffer, leases);
+        EarlyReceive<E> early = new EarlyReceive<>(thread, receiver);
+        thread.setEarlyReceive(early);
         while (!thread.isRetired()) {
-            HeldBatch<E> next = next(early);
+            HeldBatch<E> next = next();
             if (next == null) {
                 return;
             }
@@ -42,15 +43,16 @@ record Worker<E>(
                     redeliveries.refusals().pauseIfRequested();
                 }
             } finally {
+                early.beforeCall(); // after an error, no other thread knows of its element
                 thread.setBusy(false);
             }
         }
     }
 
-    private @Nullable HeldBatch<E> next(EarlyReceive<E> early) {
+    private @Nullable HeldBatch<E> next() {
         while (true) {
             try {
-                return buffer.take(early.takeRequest());
+                return buffer.take();
             } catch (InterruptedException e) {
                 // left over from the previous element; only a closed buffer ends the loop
             }
@@ -71,13 +73,12 @@ record Worker<E>(
                 owned = repeatAlone(batch, started, outcome.failure());
                 return null;
             }
-            early.onCallEnded(started.get(0).isAcknowledged(outcome.hasReturned()));
             List<TrackingDelivery<E>> finished = returnUnfinished(thread, started, outcome);
             if (finished.isEmpty()) {
                 buffer.finished(start);
-                return null;
+                return takeEarly(early);
             }
-            boolean receive = receivesNext(batch, early, start);
+            boolean receive = receivesNext(batch, start);
             if (!receive && mayCollect(batch, finished.get(0)) && acknowledger.collect(batch.last())) {
                 owned = List.of();
                 return null;
@@ -96,13 +97,18 @@ record Worker<E>(
         }
     }
 
-    private boolean receivesNext(HeldBatch<E> batch, EarlyReceive<E> early, long start) {
+    private @Nullable HeldBatch<E> takeEarly(EarlyReceive<E> early) {
+        HeldDelivery<E> next = early.take();
+        return next == null ? null : new HeldBatch<>(List.of(next));
+    }
+
+    private boolean receivesNext(HeldBatch<E> batch, long start) {
         if (!(batch.last().delivery() instanceof WorkerDelivery delivery)) {
             return false;
         }
         buffer.finished(start);
         // On an empty queue, a receive behind an acknowledgement would cost a log entry and gain nothing.
-        return !early.isRequested() && buffer.mayBypass() && !leases.hasUnconfirmedReleases() && delivery.hasBacklog();
+        return receiver.mayBypass() && delivery.hasBacklog();
     }
 
     private static boolean mayCollect(HeldBatch<?> batch, TrackingDelivery<?> finished) {
@@ -222,9 +228,6 @@ record Worker<E>(
      */
     private List<HeldDelivery<E>> repeatAlone(
             HeldBatch<E> batch, List<TrackingDelivery<E>> started, @Nullable Failure failure) {
-        if (failure != null) {
-            batchFailures.batchFailed(batch, failure.reason(), System.nanoTime());
-        }
         List<HeldDelivery<E>> unsettled = started.stream()
                 .filter(tracking -> !tracking.isSettled())
                 .map(TrackingDelivery::held)
@@ -234,6 +237,8 @@ record Worker<E>(
                 batch.elements().stream().filter(held -> !held.isWaiting()).toList();
         if (!buffer.addRepeated(HeldBatch.split(unsettled, 1))) {
             leases.release(unsettled);
+        } else if (failure != null) {
+            batchFailures.batchFailed(batch, failure.reason(), System.nanoTime());
         }
         return others;
     }

@@ -87,11 +87,31 @@ public interface WorkerDelivery {
     /**
      * Like {@link #hasBacklog}, for a receive whose element waits while the listener continues.
      *
-     * @return {@code false} also if the queue has limits or priorities, which that element would circumvent
+     * @return {@code false} also if the queue has limits or priorities, which that element would circumvent, or allows only one attempt
      * @since 1.12
      */
     default boolean allowsEarlyReceive() {
         return hasBacklog();
+    }
+
+    /**
+     * Looks up, without asking the cluster, whether a failure of this attempt ends the element's deliveries.
+     *
+     * @return {@code true} if it has reached {@code max.deliveries}
+     * @since 1.12
+     */
+    default boolean isLastAttempt() {
+        return false;
+    }
+
+    /**
+     * Estimates, without asking the cluster, whether the queue has a backlog that it delivers only when a delivery ends.
+     *
+     * @return {@code true} if a batch should not wait for further elements
+     * @since 1.12
+     */
+    default boolean delaysOthers() {
+        return false;
     }
 
     /**

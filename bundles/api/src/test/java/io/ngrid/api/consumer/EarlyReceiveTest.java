@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.ConsumerSettings;
-import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,37 +23,32 @@ class EarlyReceiveTest {
 
     private final FakeQueue orders = new FakeQueue();
     private final List<String> handled = new CopyOnWriteArrayList<>();
-    private final CompletableFuture<String> chosen = new CompletableFuture<>();
+    private final CompletableFuture<String> successor = new CompletableFuture<>();
     private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
-    private @Nullable QueueConsumer consumer;
+    private final CompletableFuture<QueueConsumer> consumer = new CompletableFuture<>();
 
     @AfterEach
     void close() {
         gate.complete(true);
-        if (consumer != null) {
-            consumer.close();
-        }
+        consumer.join().close();
     }
 
-    /** @param afterConflict runs once, when a step has failed, and the next element is in flight */
-    private QueueConsumer consume(DeliveryListener<String> afterConflict) {
+    private void consume(DeliveryListener<String> handler) {
         orders.offer(ELEMENTS.toArray(String[]::new));
-        consumer = QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
+        consumer.complete(QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
             handled.add(delivery.element());
-            // Only an acknowledgement that precedes an early receive is started, and so fails.
-            orders.allowStartedSteps(chosen.isDone());
-            if (!delivery.ackWith(new AtomicPart.Remove("totals", new byte[1])).isDone()) {
-                orders.allowStartedSteps(true);
-                await().forever().until(() -> orders.log().contains("release " + successor(delivery)) || orders.leased().size() == 2);
-                chosen.complete(delivery.element());
-                afterConflict.onDelivery(delivery);
+            handler.onDelivery(delivery);
+        }));
+    }
+
+    private void consumeUntilEarlyReceive(DeliveryListener<String> then) {
+        consume(delivery -> {
+            delivery.ack();
+            List<String> leased = orders.leased();
+            if (!leased.isEmpty() && successor.complete(leased.get(0))) {
+                then.onDelivery(delivery);
             }
         });
-        return consumer;
-    }
-
-    private static String successor(Delivery<String> delivery) {
-        return ELEMENTS.get(ELEMENTS.indexOf(delivery.element()) + 1);
     }
 
     private void awaitEmpty() {
@@ -63,30 +56,24 @@ class EarlyReceiveTest {
     }
 
     @Test
-    void theNextElementDoesNotOvertakeOneThatTheListenerReturns() {
-        consume(Delivery::release);
+    void theNextElementDoesNotOvertakeOneWhoseStepHasFailed() {
+        consume(delivery -> {
+            orders.allowStartedSteps(gate.isDone()); // only a step that precedes an early receive is started
+            if (!delivery.ackWith(new AtomicPart.Remove("totals", new byte[1])).isDone()) {
+                gate.complete(true);
+                delivery.release();
+            }
+        });
         awaitEmpty();
 
         assertThat(handled).hasSize(ELEMENTS.size() + 1).isSortedAccordingTo(Comparator.comparing(Integer::valueOf));
     }
 
     @Test
-    void aRepeatedStepKeepsTheOrder() {
-        consume(delivery -> delivery.ackWith());
-        awaitEmpty();
-
-        assertThat(handled).isEqualTo(ELEMENTS);
-    }
-
-    @Test
     void aListenerThatContinuesForLongLosesTheNextElement() {
-        consume(delivery -> {
-            delivery.ack();
-            gate.get();
-        });
-        String next = ELEMENTS.get(ELEMENTS.indexOf(chosen.join()) + 1);
+        consumeUntilEarlyReceive(delivery -> gate.get());
 
-        await().forever().until(() -> orders.log().contains("release " + next));
+        await().forever().until(() -> orders.log().contains("release " + successor.join()));
         assertThat(orders.leased()).isEmpty();
         gate.complete(true);
         awaitEmpty();
@@ -95,16 +82,14 @@ class EarlyReceiveTest {
 
     @Test
     void closingReleasesTheNextElement() {
-        CompletableFuture<QueueConsumer> started = new CompletableFuture<>();
-        started.complete(consume(delivery -> {
-            delivery.ack();
-            started.get().close();
+        consumeUntilEarlyReceive(delivery -> {
+            consumer.get().close();
             gate.complete(true);
-        }));
+        });
 
         gate.join();
 
         assertThat(orders.leased()).isEmpty();
-        assertThat(handled).last().isEqualTo(chosen.join());
+        assertThat(handled).doesNotContain(successor.join());
     }
 }

@@ -54,7 +54,7 @@ class ReceiverTest {
     }
 
     private String next() throws InterruptedException {
-        return Objects.requireNonNull(buffer.take(false)).last().delivery().element();
+        return Objects.requireNonNull(buffer.take()).last().delivery().element();
     }
 
     @Test

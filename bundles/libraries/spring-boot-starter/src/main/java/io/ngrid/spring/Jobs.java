@@ -74,7 +74,7 @@ final class Jobs {
         ListenerSettings settings = section.read(values -> ListenerSettings.of(values, section.toString()));
         QueueListener<?> bean = bean(section, QueueListener.class);
         requireSynchronous(section, AopProxyUtils.ultimateTargetClass(bean));
-        var unused = BatchLimits.of(settings.consumer(), bean); // the worker starts only later
+        var unused = BatchLimits.of(settings.consumer(), bean, section.toString()); // the worker starts only later
         QueueListener<Object> listener = advised(bean);
         ListenerSettings.Topic wanted = settings.topic();
         if (wanted == null) {

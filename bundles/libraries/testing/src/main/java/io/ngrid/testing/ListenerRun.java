@@ -69,7 +69,7 @@ final class ListenerRun<E> {
         // Handlers are still running at the end only if the run has failed.
         ConsumerSettings ungraceful = settings.withShutdownGrace(Duration.ZERO);
         this.listener = (QueueListener<E>) Objects.requireNonNull(listener, "listener");
-        int batchMax = BatchLimits.of(settings, listener).max();
+        int batchMax = BatchLimits.of(settings, listener, listener.getClass().getName()).max();
         // Time does not move during a run, so a batch that waited would only delay the test.
         this.settings = listener instanceof BatchListener ? ungraceful.withBatch(batchMax, Duration.ZERO) : ungraceful;
         this.timeout = timeout;

@@ -141,11 +141,12 @@ class BatchWorkerTest {
     @Test
     void theSuccessorOfADeletedElementDoesNotJoinItsBatch() throws InterruptedException {
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET);
-        orders.offerAll(List.of("a", "b"), element -> OfferOptions.NONE.withOrderingKey("key"));
+        OfferOptions key = OfferOptions.NONE.withOrderingKey("key");
+        orders.offer("a", key);
         try (QueueConsumer consumer = orders.consume(WAITING, recorder)) {
             awaitInFlight(orders, 1);
             orders.admin().delete(1);
-            orders.offerAll(List.of("c", "d"));
+            orders.offerAll(List.of("b", "c", "d"), element -> element.equals("b") ? key : OfferOptions.NONE);
 
             assertThat(calls.take()).isEqualTo("b1 c1 d1");
         }
@@ -186,6 +187,18 @@ class BatchWorkerTest {
         assertThat(orders.admin().list(ElementState.READY, 0, 10).elements())
                 .extracting(QueueElement::attempts)
                 .containsExactly(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchDoesNotWaitForElementsThatWaitForIt(boolean keys) throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET.withOption("in.flight.max", keys ? null : "2"));
+        orders.offerAll(
+                List.of("ax", "bx", "ay", "by", "az"),
+                element -> keys ? OfferOptions.NONE.withOrderingKey(element.substring(0, 1)) : OfferOptions.NONE);
+        try (QueueConsumer consumer = orders.consume(WAITING, recorder)) {
+            assertThat(List.of(calls.take(), calls.take())).containsExactly("ax1 bx1", "ay1 by1");
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.ngrid.node;
 
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -125,15 +127,21 @@ class WorkerCostsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void noElementIsReceivedEarlyIfTheQueueHasPrioritiesOrLimits(boolean priorities) {
+    @ValueSource(strings = {"priorities", "in.flight.max", "only attempt", "last attempt"})
+    void noElementIsHeldEarlyIfThatCouldHarmIt(String variant) throws InterruptedException {
         start(1);
-        DistributedQueue<String> queue = queue(DeliverySettings.UNSET.withOption("in.flight.max", priorities ? null : "5"));
-        queue.offerAll(elements(50), element -> priorities ? OfferOptions.NONE.withPriority(1) : OfferOptions.NONE);
+        DistributedQueue<String> queue = queue(DeliverySettings.UNSET
+                .withOption("in.flight.max", variant.equals("in.flight.max") ? "5" : null)
+                .withMaxDeliveries(variant.equals("only attempt") ? 1 : 2));
+        queue.offerAll(elements(50), element -> OfferOptions.NONE.withPriority(variant.equals("priorities") ? 1 : OfferOptions.DEFAULT_PRIORITY));
+        if (variant.equals("last attempt")) {
+            queue.receive(50, Duration.ZERO, Timeouts.HANG).forEach(Delivery::nack);
+        }
         List<Integer> inFlight = new CopyOnWriteArrayList<>();
         DeliveryListener<String> listener = delivery -> {
             delivery.ack();
-            inFlight.add(queue.admin().list(ElementState.IN_FLIGHT, 0, 10).elements().size());
+            // Another thread asks, because a call of this one would release the element.
+            inFlight.add(CompletableFuture.supplyAsync(() -> queue.admin().list(ElementState.IN_FLIGHT, 0, 10).elements().size()).get());
             handled.release();
         };
 
@@ -142,6 +150,38 @@ class WorkerCostsTest {
         }
 
         assertThat(inFlight).containsOnly(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, poll", "true, poll", "false, delete", "false, priority"})
+    void theCallsOfAListenerDoNotNoticeAnEarlyReceive(boolean strict, String call) {
+        start(1);
+        DistributedQueue<String> queue = queue(DeliverySettings.UNSET.withStrict(strict));
+        queue.offerAll(elements(30));
+        List<String> seen = new CopyOnWriteArrayList<>();
+        DeliveryListener<String> listener = delivery -> {
+            delivery.ack();
+            seen.add(delivery.element());
+            if (delivery.element().equals("20")) {
+                switch (call) {
+                    case "poll" -> seen.add("polled " + queue.poll());
+                    case "delete" -> seen.add("deleted " + queue.admin().delete(delivery.sequence() + 1));
+                    default -> queue.offer("urgent", OfferOptions.NONE.withPriority(OfferOptions.MAX_PRIORITY));
+                }
+            }
+        };
+
+        try (QueueConsumer worker = queue.consume(ConsumerSettings.DEFAULT, listener)) {
+            await().atMost(Timeouts.HANG).until(() -> seen.contains("29"));
+        }
+
+        assertThat(seen)
+                .containsSequence(
+                        switch (call) {
+                            case "poll" -> List.of("20", "polled 21", "22");
+                            case "delete" -> List.of("20", "deleted true", "22");
+                            default -> List.of("20", "urgent", "21");
+                        });
     }
 
     @Test

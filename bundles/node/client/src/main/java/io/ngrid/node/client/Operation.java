@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OverloadedException;
@@ -59,6 +60,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
             LongFunction<CompletableFuture<R>> request,
             Function<R, T> mapping,
             @Nullable CallbackExecutor callbacks) {
+        Consumption.beforeCall();
         this.callbacks = callbacks;
         this.client = client;
         this.bytes = bytes;

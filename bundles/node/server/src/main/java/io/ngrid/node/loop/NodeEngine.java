@@ -268,7 +268,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 next = Math.min(next, group.tick(now));
                 node.upgrades.tick(group, now);
                 node.membership.tick(
-                        group, supervisor.restore.isFounder(), supervisor.formation.hasAmbiguousAddress(), now);
+                        group, supervisor.restore.isFounder(), supervisor.formation::hasAmbiguousAddress, now);
             }
         } catch (RuntimeException | Error e) { // calls must time out even if the group fails
             if (!OutOfMemory.caused(e)) { // otherwise the proxy must be repaired first [D5]

@@ -68,10 +68,13 @@ public final class DeliveryStanding {
                 : lease.deadline() - leaseNanos - ROUNDING_NANOS;
     }
 
-    /** Whether the replica shows all elements of a receive from a queue as still leased to it. */
+    /** Whether the replica shows the last element of a receive from a queue as still leased to it. */
     public static boolean isLeased(GridState replica, String queue, Result.Received received) {
         QueueState state = replica.queue(queue);
-        return state != null && state.created() == received.queue() && state.isLeasedTo(received);
+        List<Long> sequences = received.sequences();
+        return state != null
+                && state.created() == received.queue()
+                && lease(state, new DeliveryRef(queue, received.queue(), sequences.get(sequences.size() - 1), received.receipt())) != null;
     }
 
     /** Whether an element may follow one of a queue's deliveries [Q41]. True if the replica is older than one of them. */

@@ -1,5 +1,6 @@
 package io.ngrid.node.client.queue;
 
+import io.ngrid.api.Names;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
@@ -238,7 +239,19 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public boolean allowsEarlyReceive() {
         QueueState queue = replica();
-        return queue != null && !DeliveryLimits.applyTo(queue) && !queue.usesPriorities() && hasBacklog();
+        return queue != null && !DeliveryLimits.applyTo(queue) && !queue.usesPriorities() && queue.maxDeliveries() != 1 && hasBacklog();
+    }
+
+    @Override
+    public boolean isLastAttempt() {
+        QueueState queue = replica();
+        return queue != null && queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries();
+    }
+
+    @Override
+    public boolean delaysOthers() {
+        GridState state = client.state();
+        return state != null && ExpectedElements.needsAck(state, id.queue(), id.receipt());
     }
 
     @Override
@@ -300,7 +313,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
                     attempt,
                     deadLetterQueue,
                     Printable.of(reason));
-        } else if (isLastAttemptInTemporaryQueue()) {
+        } else if (isLastAttempt() && Names.isTemporary(id.queue())) {
             LOG.warn(
                     "queue={} sequence={} attempt={} dropped=1 reason=\"{}\": this was its last attempt, and a temporary queue keeps no dead letters",
                     id.queue(),
@@ -308,11 +321,6 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
                     attempt,
                     Printable.of(reason));
         }
-    }
-
-    private boolean isLastAttemptInTemporaryQueue() {
-        QueueState queue = replica();
-        return queue != null && queue.isTemporary() && queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries();
     }
 
     /** Returns the element as an {@linkplain ClusterCalls#writeInternal internal write}. The result is whether the delivery was valid. */

@@ -182,8 +182,20 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private void addOrThrow(byte[] body) {
         if (!write(new QueueAction.Offer(name, List.of(body)))) {
-            throw new IllegalStateException("Queue full", new CapacityReachedException(name));
+            throw full();
         }
+    }
+
+    @Override
+    public boolean add(E element) {
+        if (!offer(element)) {
+            throw full();
+        }
+        return true;
+    }
+
+    private IllegalStateException full() {
+        return new IllegalStateException("Queue full", new CapacityReachedException(name));
     }
 
     @Override

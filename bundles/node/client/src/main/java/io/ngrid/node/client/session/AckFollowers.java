@@ -20,8 +20,6 @@ final class AckFollowers {
     /** The latest such acknowledgement that had no waiting receive. It matters only for as long as it is unsent. */
     private @Nullable PendingWrite ack;
 
-    private String ackQueue = "";
-
     /** The latest receive that has returned elements, which the replica may not show yet. */
     private String receivedQueue = "";
 
@@ -33,9 +31,6 @@ final class AckFollowers {
     }
 
     void onExecuted(PendingWrite write, Result result) {
-        if (write.equals(ack)) {
-            ack = null; // a step would keep its bodies on the heap
-        }
         if (write.action instanceof DeliveryAction.Receive receive
                 && result instanceof Result.Received received
                 && !received.sequences().isEmpty()) {
@@ -69,8 +64,9 @@ final class AckFollowers {
         if (first != null && first.action instanceof DeliveryAction.Receive && !first.isDone()) {
             return first;
         }
-        ack = write;
-        ackQueue = queue;
+        if (write.action instanceof DeliveryAction.Ack) { // a step would keep its bodies on the heap
+            ack = write;
+        }
         return null;
     }
 
@@ -85,7 +81,8 @@ final class AckFollowers {
         PendingWrite latest = ack;
         if (latest == null
                 || !(call.action instanceof DeliveryAction.Receive receive)
-                || !receive.queue().equals(ackQueue)) {
+                || !receive.queue()
+                        .equals(((DeliveryAction.Ack) latest.action).delivery().queue())) {
             return false;
         }
         ack = null;

@@ -170,6 +170,17 @@ class WorkerOutcomesTest {
         assertThat(attempts).containsOnly(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addingToAFullQueueCostsNoAttempt(boolean all) {
+        consume(delivery -> assertThat(all ? out.addAll(List.of("no room")) : out.add("no room")).isTrue());
+
+        endDelay("jobs");
+
+        await().until(() -> attempts.size() == 2);
+        assertThat(attempts).containsOnly(1);
+    }
+
     private void makeDeadLetter() throws InterruptedException {
         queue.receive(Duration.ZERO, Delivery.MAX_LEASE).orElseThrow().reject("first");
     }

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.membership;
 
+import java.util.function.BooleanSupplier;
 import io.ngrid.api.Membership;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -98,14 +99,14 @@ public final class MembershipController {
      * @param restored whether this node has founded the cluster from a restored backup, and waits for its voters [M10]
      * @param ambiguous whether a listed address may stand for several nodes [M1]
      */
-    public void tick(ReplicatedGroup group, boolean restored, boolean ambiguous, long now) {
+    public void tick(ReplicatedGroup group, boolean restored, BooleanSupplier ambiguous, long now) {
         checkPending(group, now);
         if (now - checkedNanos < CHECK_INTERVAL_NANOS || !canPropose(group)) {
             return;
         }
         checkedNanos = now;
         Configuration current = group.configuration();
-        if (promoteInitialVoters(group, current, restored, ambiguous)
+        if (promoteInitialVoters(group, current, restored, ambiguous.getAsBoolean())
                 || restored) { // any other voter would end the wait
             return;
         }
