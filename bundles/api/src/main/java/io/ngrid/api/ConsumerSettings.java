@@ -1,7 +1,7 @@
 package io.ngrid.api;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Controls how a {@link QueueConsumer} delivers elements to its listener. On a queue with {@code order = strict}, the
@@ -163,7 +163,16 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withConcurrency(int value) {
         return new ConsumerSettings(
-                value, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, batchMax, batchWait);
+                value,
+                prefetch,
+                lease,
+                handlingMax,
+                retryDelay,
+                retryDelayMax,
+                shutdownGrace,
+                autoPrefetch,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -173,7 +182,16 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withPrefetch(int value) {
         return new ConsumerSettings(
-                concurrency, value, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, false, batchMax, batchWait);
+                concurrency,
+                value,
+                lease,
+                handlingMax,
+                retryDelay,
+                retryDelayMax,
+                shutdownGrace,
+                false,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -192,7 +210,9 @@ public record ConsumerSettings(
                 retryDelay,
                 retryDelayMax,
                 shutdownGrace,
-                true, batchMax, batchWait);
+                true,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -202,7 +222,16 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withLease(Duration value) {
         return new ConsumerSettings(
-                concurrency, prefetch, value, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, batchMax, batchWait);
+                concurrency,
+                prefetch,
+                value,
+                handlingMax,
+                retryDelay,
+                retryDelayMax,
+                shutdownGrace,
+                autoPrefetch,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -212,7 +241,16 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withHandlingMax(Duration value) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, value, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, batchMax, batchWait);
+                concurrency,
+                prefetch,
+                lease,
+                value,
+                retryDelay,
+                retryDelayMax,
+                shutdownGrace,
+                autoPrefetch,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -225,7 +263,16 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withRetryDelay(Duration initial, Duration max) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, handlingMax, initial, max, shutdownGrace, autoPrefetch, batchMax, batchWait);
+                concurrency,
+                prefetch,
+                lease,
+                handlingMax,
+                initial,
+                max,
+                shutdownGrace,
+                autoPrefetch,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -237,7 +284,16 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withShutdownGrace(Duration value) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, value, autoPrefetch, batchMax, batchWait);
+                concurrency,
+                prefetch,
+                lease,
+                handlingMax,
+                retryDelay,
+                retryDelayMax,
+                value,
+                autoPrefetch,
+                batchMax,
+                batchWait);
     }
 
     /**
@@ -250,6 +306,15 @@ public record ConsumerSettings(
      */
     public ConsumerSettings withBatch(int max, Duration wait) {
         return new ConsumerSettings(
-                concurrency, prefetch, lease, handlingMax, retryDelay, retryDelayMax, shutdownGrace, autoPrefetch, max, wait);
+                concurrency,
+                prefetch,
+                lease,
+                handlingMax,
+                retryDelay,
+                retryDelayMax,
+                shutdownGrace,
+                autoPrefetch,
+                max,
+                wait);
     }
 }

@@ -20,7 +20,16 @@ class ConsumerSettingsTest {
                         .withLease(minute)
                         .withHandlingMax(minute))
                 .isEqualTo(new ConsumerSettings(
-                        2, 3, minute, minute, Duration.ofMillis(1), Duration.ofDays(30), Duration.ofHours(1), false, null, null));
+                        2,
+                        3,
+                        minute,
+                        minute,
+                        Duration.ofMillis(1),
+                        Duration.ofDays(30),
+                        Duration.ofHours(1),
+                        false,
+                        null,
+                        null));
     }
 
     @Test
@@ -33,7 +42,8 @@ class ConsumerSettingsTest {
                 .withHandlingMax(minute)
                 .withRetryDelay(minute, minute)
                 .withShutdownGrace(minute);
-        assertThat(auto).isEqualTo(new ConsumerSettings(2, 1000, minute, minute, minute, minute, minute, true, null, null));
+        assertThat(auto)
+                .isEqualTo(new ConsumerSettings(2, 1000, minute, minute, minute, minute, minute, true, null, null));
         assertThat(auto.withPrefetch(1000).autoPrefetch()).isFalse();
         assertThat(ConsumerSettings.DEFAULT.autoPrefetch()).isFalse();
     }

@@ -1,12 +1,11 @@
 package io.ngrid.services;
 
-import io.ngrid.api.consumer.BatchLimits;
-import java.util.stream.Stream;
 import io.ngrid.api.BatchListener;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
+import io.ngrid.api.consumer.BatchLimits;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.ListenerSettings;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -48,7 +48,11 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     private static final String FILTER = Stream.of(QueueListener.class, DeliveryListener.class, BatchListener.class)
                     .map(type -> "(" + Constants.OBJECTCLASS + "=" + type.getName() + ")")
                     .collect(Collectors.joining("", "(&(|", ")"))
-            + Stream.of(ListenerSettings.QUEUE, ListenerSettings.TOPIC, ListenerSettings.SUBSCRIPTION, ListenerSettings.FILTER)
+            + Stream.of(
+                            ListenerSettings.QUEUE,
+                            ListenerSettings.TOPIC,
+                            ListenerSettings.SUBSCRIPTION,
+                            ListenerSettings.FILTER)
                     .map(key -> "(" + key + "=*)")
                     .collect(Collectors.joining("", "(|", "))"));
 
@@ -139,7 +143,8 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
             Map<String, Object> properties = FrameworkUtil.asMap(reference.getProperties());
             ListenerSettings settings = ListenerSettings.of(properties, source);
-            var unused = BatchLimits.of(settings.consumer(), running.listener, source); // the consumer may start only later
+            var unused =
+                    BatchLimits.of(settings.consumer(), running.listener, source); // the consumer may start only later
             running.source = source;
             running.properties.set(null);
             if (settings.equals(running.settings) || changeConsumer(running, settings)) {

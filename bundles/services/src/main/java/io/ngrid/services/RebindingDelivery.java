@@ -1,13 +1,12 @@
 package io.ngrid.services;
 
-import io.ngrid.api.NotExecutedException;
-import java.util.List;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.consumer.ForwardingDelivery;
 import io.ngrid.api.consumer.LimitedPrefetch;
 import io.ngrid.api.consumer.StackTraceText;
@@ -15,6 +14,7 @@ import io.ngrid.api.consumer.Standing;
 import io.ngrid.api.consumer.WorkerDelivery;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

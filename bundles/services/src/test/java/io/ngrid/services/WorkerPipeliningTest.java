@@ -1,18 +1,18 @@
 package io.ngrid.services;
 
-import io.ngrid.api.QueueListener;
-import io.ngrid.api.BatchListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueListener;
 import io.ngrid.spi.settings.ListenerSettings;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;

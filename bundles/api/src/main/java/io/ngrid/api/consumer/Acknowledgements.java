@@ -1,10 +1,10 @@
 package io.ngrid.api.consumer;
 
-import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.consumer.Redeliveries.Failure;
 import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
 import java.util.ArrayList;
@@ -74,7 +74,8 @@ record Acknowledgements<E>(DeliverySettler settler, Redeliveries<E> redeliveries
             return null;
         }
         List<AtomicPart> others = new ArrayList<>(plain.size() - 1);
-        plain.subList(1, plain.size()).forEach(held -> others.add(held.delivery().acking()));
+        plain.subList(1, plain.size())
+                .forEach(held -> others.add(held.delivery().acking()));
         return first.startAck(others, withNext);
     }
 

@@ -31,9 +31,12 @@ public record BatchLimits(int max, long waitNanos) {
         if (listener instanceof BatchListener) {
             return new BatchLimits(
                     Objects.requireNonNullElse(settings.batchMax(), ConsumerSettings.DEFAULT_BATCH_MAX),
-                    Objects.requireNonNullElse(settings.batchWait(), Duration.ZERO).toNanos());
+                    Objects.requireNonNullElse(settings.batchWait(), Duration.ZERO)
+                            .toNanos());
         } else if (settings.batchMax() != null || settings.batchWait() != null) {
-            throw new ConfigurationException(source + " is no BatchListener, so it cannot have the settings batch.max and batch.wait; remove them, or implement " + BatchListener.class.getName());
+            throw new ConfigurationException(source
+                    + " is no BatchListener, so it cannot have the settings batch.max and batch.wait; remove them, or implement "
+                    + BatchListener.class.getName());
         }
         return new BatchLimits(1, 0);
     }

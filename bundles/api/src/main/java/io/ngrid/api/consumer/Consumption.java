@@ -1,7 +1,5 @@
 package io.ngrid.api.consumer;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -12,8 +10,10 @@ import io.ngrid.api.QueueListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -82,7 +82,15 @@ public final class Consumption<E> implements QueueConsumer {
                 new DeliverySettler(this.queue, new OutageLog(this.queue, "settle elements"), stopRetrying);
         QueueOrder order = new QueueOrder(queue);
         Receiver<E> receiver = new Receiver<>(
-                queue, settings, batches, buffer, leases, order, new OutageLog(this.queue, "receive"), closing, this::close);
+                queue,
+                settings,
+                batches,
+                buffer,
+                leases,
+                order,
+                new OutageLog(this.queue, "receive"),
+                closing,
+                this::close);
         Redeliveries<E> redeliveries = new Redeliveries<>(
                 settings,
                 buffer,
@@ -104,7 +112,7 @@ public final class Consumption<E> implements QueueConsumer {
                         buffer,
                         leases,
                         receiver,
-acknowledgements,
+                        acknowledgements,
                         acknowledger,
                         redeliveries,
                         new FailureLog(this.queue, listenerName),
@@ -402,8 +410,8 @@ acknowledgements,
             ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
             if (call != null) {
                 if (call.subject() instanceof HeldBatch<?> batch) {
- aborted.addAll(batch.elements());
-}
+                    aborted.addAll(batch.elements());
+                }
                 LOG.warn(
                         "queue={} {}: interrupting the listener because the consumer is closing",
                         queue,

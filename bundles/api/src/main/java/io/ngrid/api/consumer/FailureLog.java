@@ -26,12 +26,18 @@ final class FailureLog {
      *
      * @param subject what has failed
      */
-    synchronized boolean failed(HeldDelivery<?> held, String subject, Duration pause, FailureReason failure, long nowNanos) {
+    synchronized boolean failed(
+            HeldDelivery<?> held, String subject, Duration pause, FailureReason failure, long nowNanos) {
         TraceLimiter.Decision decision = limiter.decide(failure, nowNanos);
         if (decision == TraceLimiter.Decision.LOG) {
             LOG.warn(
                     "queue={} {} pause={} others_since_last_told={} listener={}: {} failed",
- queue, held, pause, suppressed, listener, subject,
+                    queue,
+                    held,
+                    pause,
+                    suppressed,
+                    listener,
+                    subject,
                     failure.trace());
             suppressed = 0;
         } else {
@@ -43,7 +49,8 @@ final class FailureLog {
 
     /** Without this entry, a listener that fails only for batches would be slow for no visible reason. */
     synchronized void batchFailed(HeldBatch<?> batch, FailureReason failure, long nowNanos) {
-        String format = "queue={} {} listener={}: its listener failed for a batch, and is called with each element alone";
+        String format =
+                "queue={} {} listener={}: its listener failed for a batch, and is called with each element alone";
         if (limiter.decide(failure, nowNanos) == TraceLimiter.Decision.LOG) {
             LOG.warn(format, queue, batch, listener, failure.trace());
         } else {

@@ -66,7 +66,9 @@ final class GuardedTraceHook implements TraceHook {
         return get(
                 () -> deliveries.size() == 1
                         ? process(queue.name(), first.sequence(), first.attempt(), first.headers())
-                        : process(queue.name(), deliveries.stream().map(Delivery::headers).toList()),
+                        : process(
+                                queue.name(),
+                                deliveries.stream().map(Delivery::headers).toList()),
                 NO_SPAN);
     }
 

@@ -1,10 +1,10 @@
 package io.ngrid.api.consumer;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -207,7 +207,8 @@ final class PrefetchBuffer<T> {
         return true;
     }
 
-    @SuppressWarnings("NotifyNotNotifyAll") // Each waiting thread can take any element, and an interrupt loses no notification.
+    @SuppressWarnings(
+            "NotifyNotNotifyAll") // Each waiting thread can take any element, and an interrupt loses no notification.
     private void wakeWorkers(int elements) {
         for (int i = Math.min(elements, idleWorkers); i > 0; i--) {
             notify();

@@ -1,8 +1,5 @@
 package io.ngrid.api.consumer;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.ArrayList;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -10,10 +7,13 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,9 +120,14 @@ record Receiver<E>(
     }
 
     private void addLast(ConsumerThread thread, OpenBatch<E> received, HeldBatch<E> last) {
-        long share = (thread.decodedBytes() - received.decodedBefore()) * last.elements().size() / received.elements().size();
+        long share = (thread.decodedBytes() - received.decodedBefore())
+                * last.elements().size()
+                / received.elements().size();
         OpenBatch<E> open = new OpenBatch<>(
-                new ArrayList<>(last.elements()), received.sinceNanos(), thread.decodedBytes() - share, received.wasLimited());
+                new ArrayList<>(last.elements()),
+                received.sinceNanos(),
+                thread.decodedBytes() - share,
+                received.wasLimited());
         try {
             if (!buffer.add(List.of(complete(thread, open)), bytes(thread, open))) {
                 leases.release(open.elements());
@@ -143,14 +148,19 @@ record Receiver<E>(
     HeldBatch<E> complete(ConsumerThread thread, OpenBatch<E> open) {
         List<HeldDelivery<E>> batch = open.elements();
         boolean mayLackReadyElements = open.wasLimited();
-        for (long sliceNanos = FIRST_SLICE_NANOS; mayGrow(thread, open); sliceNanos = Math.min(2 * sliceNanos, MAX_SLICE_NANOS)) {
-            boolean waits = !(batch.get(batch.size() - 1).delivery() instanceof WorkerDelivery own && own.delaysOthers());
-            long remainingNanos = waits ? Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos())) : 0;
+        for (long sliceNanos = FIRST_SLICE_NANOS;
+                mayGrow(thread, open);
+                sliceNanos = Math.min(2 * sliceNanos, MAX_SLICE_NANOS)) {
+            boolean waits =
+                    !(batch.get(batch.size() - 1).delivery() instanceof WorkerDelivery own && own.delaysOthers());
+            long remainingNanos =
+                    waits ? Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos())) : 0;
             if (remainingNanos == 0 && !mayLackReadyElements) {
                 break;
             }
             mayLackReadyElements = false;
-            List<HeldDelivery<E>> more = tryReceive(thread, batches.max() - batch.size(), Duration.ofNanos(Math.min(remainingNanos, sliceNanos)));
+            List<HeldDelivery<E>> more = tryReceive(
+                    thread, batches.max() - batch.size(), Duration.ofNanos(Math.min(remainingNanos, sliceNanos)));
             if (more == null) {
                 break;
             } else if (!more.isEmpty() && !mayJoin(more, batch)) {

@@ -17,7 +17,8 @@ record Redeliveries<E>(
         Refusals refusals) {
 
     /** An exception thrown by a listener or by its step. Describing it runs application code, which can itself fail or hang. */
-    record Failure(String subject, FailureReason reason, @Nullable Throwable refusal) {
+    record Failure(
+            String subject, FailureReason reason, @Nullable Throwable refusal) {
         static Failure ofListener(Throwable thrown) {
             return of("its listener", thrown);
         }

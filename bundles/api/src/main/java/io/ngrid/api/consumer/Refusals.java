@@ -1,13 +1,13 @@
 package io.ngrid.api.consumer;
 
 import io.ngrid.api.NGridException;
-import java.util.concurrent.atomic.AtomicLong;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.StorageFullException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.ngrid.api.consumer;
 
-import java.util.List;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 

@@ -1,20 +1,20 @@
 package io.ngrid.api.consumer;
 
-import java.util.Objects;
-import java.util.function.Supplier;
-import java.util.List;
-import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
-import io.ngrid.api.BatchListener;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery passed to a listener. Records what the listener does with it, on any thread. */
@@ -213,8 +213,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
                 ? "its listener has returned"
                 : settled ? "it is settled" : step != Step.NONE ? "it was used in another step" : null;
         if (obstacle != null) {
-            throw new IllegalStateException("cannot add parts to the acknowledgement of " + this + ", because " + obstacle
-                    + "; call addToAck from the listener, in place of ack, ackWith and acking");
+            throw new IllegalStateException("cannot add parts to the acknowledgement of " + this + ", because "
+                    + obstacle + "; call addToAck from the listener, in place of ack, ackWith and acking");
         }
         added = AddedParts.append(added, parts);
     }
@@ -240,7 +240,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
                 recordRefusal("the lock of a part from holding() was no longer held when the listener had returned;"
                         + " if the listener releases that lock, use ackWith instead of addToAck");
             } else if (result.status() == AtomicResult.Status.CHANGED) {
-                recordRefusal("a part from expecting() has found another version; if that is frequent, use ackWith instead of addToAck, and repeat it");
+                recordRefusal(
+                        "a part from expecting() has found another version; if that is frequent, use ackWith instead of addToAck, and repeat it");
             }
             return result;
         };

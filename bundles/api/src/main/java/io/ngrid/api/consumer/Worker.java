@@ -186,7 +186,8 @@ record Worker<E>(
     }
 
     /** How a call of the listener has ended. */
-    private record Outcome(ConsumerThread.Abort abort, @Nullable Failure failure) {
+    private record Outcome(
+            ConsumerThread.Abort abort, @Nullable Failure failure) {
         /** After an interrupt, a normal return does not imply that the work was completed. */
         boolean hasReturned() {
             return abort == ConsumerThread.Abort.NONE && failure == null;

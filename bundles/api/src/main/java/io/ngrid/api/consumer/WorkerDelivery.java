@@ -1,10 +1,10 @@
 package io.ngrid.api.consumer;
 
-import java.util.List;
-import io.ngrid.api.AtomicResult;
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.ngrid.api.consumer;
 
-import io.ngrid.api.AtomicPart;
-import java.util.Comparator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.AtomicPart;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 /** A default worker whose listener acknowledges. Each test acts on the first element whose successor is received early. */
 @Timeout(120)
 class EarlyReceiveTest {
-    private static final List<String> ELEMENTS = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
+    private static final List<String> ELEMENTS =
+            IntStream.range(0, 100).mapToObj(Integer::toString).toList();
 
     private final FakeQueue orders = new FakeQueue();
     private final List<String> handled = new CopyOnWriteArrayList<>();
@@ -35,10 +36,11 @@ class EarlyReceiveTest {
 
     private void consume(DeliveryListener<String> handler) {
         orders.offer(ELEMENTS.toArray(String[]::new));
-        consumer.complete(QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
-            handled.add(delivery.element());
-            handler.onDelivery(delivery);
-        }));
+        consumer.complete(
+                QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
+                    handled.add(delivery.element());
+                    handler.onDelivery(delivery);
+                }));
     }
 
     private void consumeUntilEarlyReceive(DeliveryListener<String> then) {

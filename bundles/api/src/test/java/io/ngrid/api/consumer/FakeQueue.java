@@ -275,7 +275,9 @@ public final class FakeQueue {
                 ack();
                 return AtomicResult.DONE;
             }
-            return startedStepsConflict ? new AtomicResult(AtomicResult.Status.CHANGED, 0) : ackWith(parts.toArray(AtomicPart[]::new));
+            return startedStepsConflict
+                    ? new AtomicResult(AtomicResult.Status.CHANGED, 0)
+                    : ackWith(parts.toArray(AtomicPart[]::new));
         }
 
         @Override

@@ -1,7 +1,5 @@
 package io.ngrid.node;
 
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,8 +23,10 @@ import io.ngrid.testkit.Timeouts;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
@@ -68,7 +68,8 @@ class WorkerCostsTest {
         return node.queue(QueueSettings.of("orders", "string").with(settings), Codecs.string());
     }
 
-    private double fsyncsEach(DistributedQueue<String> queue, int count, ConsumerSettings settings, QueueListener<String> listener) {
+    private double fsyncsEach(
+            DistributedQueue<String> queue, int count, ConsumerSettings settings, QueueListener<String> listener) {
         queue.offerAll(elements(count));
         NodeView leader = (NodeView) cluster.all().get(cluster.all().size() - 1);
         long before = leader.statusNow().disk().fsyncs();
@@ -79,7 +80,14 @@ class WorkerCostsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, ack, false", "1, ackWith, true", "1, addToAck, true", "3, ackWith, false", "3, ack, true", "3, addToAck, false"})
+    @CsvSource({
+        "1, ack, false",
+        "1, ackWith, true",
+        "1, addToAck, true",
+        "3, ackWith, false",
+        "3, ack, true",
+        "3, addToAck, false"
+    })
     void aDefaultWorkerNeedsOneFsync(int nodes, String call, boolean strict) {
         start(nodes);
         DistributedQueue<String> queue = queue(DeliverySettings.UNSET.withStrict(strict));
@@ -133,7 +141,10 @@ class WorkerCostsTest {
         DistributedQueue<String> queue = queue(DeliverySettings.UNSET
                 .withOption("in.flight.max", variant.equals("in.flight.max") ? "5" : null)
                 .withMaxDeliveries(variant.equals("only attempt") ? 1 : 2));
-        queue.offerAll(elements(50), element -> OfferOptions.NONE.withPriority(variant.equals("priorities") ? 1 : OfferOptions.DEFAULT_PRIORITY));
+        queue.offerAll(
+                elements(50),
+                element -> OfferOptions.NONE.withPriority(
+                        variant.equals("priorities") ? 1 : OfferOptions.DEFAULT_PRIORITY));
         if (variant.equals("last attempt")) {
             queue.receive(50, Duration.ZERO, Timeouts.HANG).forEach(Delivery::nack);
         }
@@ -141,7 +152,11 @@ class WorkerCostsTest {
         DeliveryListener<String> listener = delivery -> {
             delivery.ack();
             // Another thread asks, because a call of this one would release the element.
-            inFlight.add(CompletableFuture.supplyAsync(() -> queue.admin().list(ElementState.IN_FLIGHT, 0, 10).elements().size()).get());
+            inFlight.add(CompletableFuture.supplyAsync(() -> queue.admin()
+                            .list(ElementState.IN_FLIGHT, 0, 10)
+                            .elements()
+                            .size())
+                    .get());
             handled.release();
         };
 
@@ -188,8 +203,13 @@ class WorkerCostsTest {
     void anElementWakesFewOfManyIdleThreads() {
         start(1);
         DistributedQueue<String> queue = queue(DeliverySettings.UNSET);
-        try (QueueConsumer worker = queue.consume(ConsumerSettings.DEFAULT.withConcurrency(200), element -> handled.release())) {
-            await().atMost(Timeouts.HANG).until(() -> handlers().filter(thread -> thread.getState() == Thread.State.WAITING).count() == 200);
+        try (QueueConsumer worker =
+                queue.consume(ConsumerSettings.DEFAULT.withConcurrency(200), element -> handled.release())) {
+            await().atMost(Timeouts.HANG)
+                    .until(() -> handlers()
+                                    .filter(thread -> thread.getState() == Thread.State.WAITING)
+                                    .count()
+                            == 200);
             long before = waits();
             for (int i = 0; i < 50; i++) {
                 queue.offer("order");
@@ -201,7 +221,8 @@ class WorkerCostsTest {
     }
 
     private static Stream<Thread> handlers() {
-        return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().matches("ngrid-consumer-orders-\\d+"));
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().matches("ngrid-consumer-orders-\\d+"));
     }
 
     private static long waits() {

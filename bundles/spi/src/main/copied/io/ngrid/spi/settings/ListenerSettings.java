@@ -1,8 +1,8 @@
 package io.ngrid.spi.settings;
 
-import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.TemporaryQueue;
@@ -40,8 +40,10 @@ public record ListenerSettings(
     private static final String CAPACITY_BYTES = key("ngrid.capacity.bytes", "The limit of a temporary subscription.");
     private static final String CONCURRENCY = key("ngrid.concurrency", "The number of handler threads.");
     private static final String PREFETCH = key("ngrid.prefetch", "Additional elements to buffer locally, or auto.");
-    private static final String BATCH_MAX = key("ngrid.batch.max", "The maximum number of elements per call of a BatchListener.");
-    private static final String BATCH_WAIT = key("ngrid.batch.wait", "How long the first element of a batch waits for further ones.");
+    private static final String BATCH_MAX =
+            key("ngrid.batch.max", "The maximum number of elements per call of a BatchListener.");
+    private static final String BATCH_WAIT =
+            key("ngrid.batch.wait", "How long the first element of a batch waits for further ones.");
     private static final String LEASE = key("ngrid.lease", "The time until redelivery after a crash.");
     private static final String HANDLING_MAX = key("ngrid.handling.max", "The time until a handler counts as hung.");
     private static final String RETRY_DELAY =
@@ -101,7 +103,8 @@ public record ListenerSettings(
                 CONCURRENCY, Value.number(1, ConsumerSettings.MAX_CONCURRENCY), (long) defaults.concurrency());
         ConsumerSettings prefetching = properties.read(PREFETCH, prefetch(defaults), defaults);
         Long batchMax = properties.read(BATCH_MAX, Value.number(1, DistributedQueue.MAX_RECEIVE));
-        Duration batchWait = properties.read(BATCH_WAIT, duration(Duration.ZERO, ConsumerSettings.MAX_BATCH_WAIT, "0s to 5m"));
+        Duration batchWait =
+                properties.read(BATCH_WAIT, duration(Duration.ZERO, ConsumerSettings.MAX_BATCH_WAIT, "0s to 5m"));
         Duration lease = properties.read(
                 LEASE, duration(ConsumerSettings.MIN_LEASE, Delivery.MAX_LEASE, "1s to 1h"), defaults.lease());
         Duration handlingMax = properties.read(
@@ -143,7 +146,8 @@ public record ListenerSettings(
                         retryDelayMax,
                         grace,
                         prefetching.autoPrefetch(),
- batchMax == null ? null : batchMax.intValue(), batchWait));
+                        batchMax == null ? null : batchMax.intValue(),
+                        batchWait));
     }
 
     /** Parses a prefetch into a copy of the given settings. */

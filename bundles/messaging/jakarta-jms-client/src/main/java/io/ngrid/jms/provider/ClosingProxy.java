@@ -183,7 +183,9 @@ public final class ClosingProxy implements InvocationHandler {
                 if (current != null) {
                     provider.awaitReconnection(current);
                 }
-                throw explained == null ? e : e instanceof JMSException ? explained : JmsExceptionSupport.createRuntimeException(explained);
+                throw explained == null
+                        ? e
+                        : e instanceof JMSException ? explained : JmsExceptionSupport.createRuntimeException(explained);
             }
         } finally {
             if (current != null) {

@@ -368,7 +368,8 @@ public class NGridProvider extends FailoverProvider {
         long timeoutMillis = session.getConnection().getSendTimeout();
         Limit timeout = timeoutMillis > 0 ? Limit.after(Duration.ofMillis(timeoutMillis)) : Limit.NONE;
         JmsSessionId id = QpidSessionAccess.id(session);
-        var unused = awaitOnline(closes.limit(id).or(resources.untilClosed(id)).or(timeout).orInterrupt(Duration.ZERO));
+        var unused = awaitOnline(
+                closes.limit(id).or(resources.untilClosed(id)).or(timeout).orInterrupt(Duration.ZERO));
     }
 
     /** Requests one message, and blocks until it arrives. Returns why it has not, or null. */

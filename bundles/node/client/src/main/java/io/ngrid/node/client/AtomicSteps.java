@@ -86,7 +86,8 @@ public final class AtomicSteps {
                 StepOutcomes.failed(parts, e);
                 throw e;
             }
-            // DONE for an ID can be the stored result of another step [Q18], so the worker must still return its element.
+            // DONE for an ID can be the stored result of another step [Q18], so the worker must still return its
+            // element.
             StepOutcomes.record(parts, id != null && result.isDone() ? null : result.status());
             return result;
         };

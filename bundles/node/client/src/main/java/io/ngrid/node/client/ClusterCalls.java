@@ -371,7 +371,8 @@ public final class ClusterCalls {
      * @param withNext see {@link GridClient#writeWithNext}
      * @return blocks for the result like {@link #write}, on any thread
      */
-    public static Supplier<WriteResult> startWrite(GridClient client, Action action, List<String> names, long nanos, boolean withNext) {
+    public static Supplier<WriteResult> startWrite(
+            GridClient client, Action action, List<String> names, long nanos, boolean withNext) {
         checkNotCallbackThread(client);
         Operation<WriteResult, WriteResult> operation =
                 blocking(client, action.bytes(), nanos, sender(client, action, withNext));

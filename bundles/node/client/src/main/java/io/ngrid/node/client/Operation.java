@@ -1,9 +1,9 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.consumer.Consumption;
 import io.ngrid.node.client.GridClient.ReadResult;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Result;

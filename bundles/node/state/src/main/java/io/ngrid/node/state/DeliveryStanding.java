@@ -74,7 +74,14 @@ public final class DeliveryStanding {
         List<Long> sequences = received.sequences();
         return state != null
                 && state.created() == received.queue()
-                && lease(state, new DeliveryRef(queue, received.queue(), sequences.get(sequences.size() - 1), received.receipt())) != null;
+                && lease(
+                                state,
+                                new DeliveryRef(
+                                        queue,
+                                        received.queue(),
+                                        sequences.get(sequences.size() - 1),
+                                        received.receipt()))
+                        != null;
     }
 
     /** Whether an element may follow one of a queue's deliveries [Q41]. True if the replica is older than one of them. */

@@ -53,7 +53,8 @@ final class BulkRemoval implements AutoCloseable {
 
     void send() {
         while (responses.size() < removals.size()) {
-            responses.add(ClusterCalls.startWrite(client, removals.get(responses.size()).action, List.of(), timeoutNanos, false));
+            responses.add(ClusterCalls.startWrite(
+                    client, removals.get(responses.size()).action, List.of(), timeoutNanos, false));
         }
     }
 

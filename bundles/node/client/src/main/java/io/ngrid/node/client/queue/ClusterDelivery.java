@@ -1,10 +1,10 @@
 package io.ngrid.node.client.queue;
 
-import io.ngrid.api.Names;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.LimitedPrefetch;
 import io.ngrid.api.consumer.RetryDelays;
@@ -239,7 +239,11 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public boolean allowsEarlyReceive() {
         QueueState queue = replica();
-        return queue != null && !DeliveryLimits.applyTo(queue) && !queue.usesPriorities() && queue.maxDeliveries() != 1 && hasBacklog();
+        return queue != null
+                && !DeliveryLimits.applyTo(queue)
+                && !queue.usesPriorities()
+                && queue.maxDeliveries() != 1
+                && hasBacklog();
     }
 
     @Override

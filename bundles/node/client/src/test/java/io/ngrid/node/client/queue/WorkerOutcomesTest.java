@@ -173,7 +173,8 @@ class WorkerOutcomesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void addingToAFullQueueCostsNoAttempt(boolean all) {
-        consume(delivery -> assertThat(all ? out.addAll(List.of("no room")) : out.add("no room")).isTrue());
+        consume(delivery -> assertThat(all ? out.addAll(List.of("no room")) : out.add("no room"))
+                .isTrue());
 
         endDelay("jobs");
 

@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.membership;
 
-import java.util.function.BooleanSupplier;
 import io.ngrid.api.Membership;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
