@@ -1,6 +1,5 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.consumer.BatchLimits;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
@@ -9,6 +8,7 @@ import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.BatchLimits;
 import io.ngrid.node.schedule.Definition;
 import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.schedule.Scheduler;
@@ -91,7 +91,8 @@ final class Jobs {
     private static void requireSynchronous(Section section, Class<?> listener) {
         boolean async = AnnotatedElementUtils.hasAnnotation(listener, Async.class)
                 || Stream.of(listener.getMethods())
-                        .filter(method -> Set.of("onElement", "onDelivery", "onBatch").contains(method.getName()))
+                        .filter(method ->
+                                Set.of("onElement", "onDelivery", "onBatch").contains(method.getName()))
                         .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, Async.class));
         if (async) {
             throw new ConfigurationException(

@@ -1,16 +1,16 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.Delivery;
-import io.ngrid.api.BatchListener;
 import static io.ngrid.spring.Applications.TEST_NODE;
 import static io.ngrid.spring.Applications.await;
 import static io.ngrid.spring.Applications.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeldLock;
@@ -335,7 +335,8 @@ class LifecycleTest {
 
     @Test
     void aBatchListenerGetsBatches() {
-        BatchListener<String> listener = batch -> events.add(batch.stream().map(Delivery::element).toList().toString());
+        BatchListener<String> listener = batch ->
+                events.add(batch.stream().map(Delivery::element).toList().toString());
         try (var context = run(
                 beans -> beans.registerBean("rows", BatchListener.class, () -> listener),
                 "ngrid.test-node=true",

@@ -1,10 +1,10 @@
 package io.ngrid.testing;
 
-import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.consumer.Consumption;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.NodeInternals;
 import io.ngrid.node.client.ClusterCalls;

@@ -1,6 +1,5 @@
 package io.ngrid.testing;
 
-import io.ngrid.api.consumer.BatchLimits;
 import io.ngrid.api.BatchListener;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -11,6 +10,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.Schedule;
+import io.ngrid.api.consumer.BatchLimits;
 import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
@@ -69,7 +69,8 @@ final class ListenerRun<E> {
         // Handlers are still running at the end only if the run has failed.
         ConsumerSettings ungraceful = settings.withShutdownGrace(Duration.ZERO);
         this.listener = (QueueListener<E>) Objects.requireNonNull(listener, "listener");
-        int batchMax = BatchLimits.of(settings, listener, listener.getClass().getName()).max();
+        int batchMax = BatchLimits.of(settings, listener, listener.getClass().getName())
+                .max();
         // Time does not move during a run, so a batch that waited would only delay the test.
         this.settings = listener instanceof BatchListener ? ungraceful.withBatch(batchMax, Duration.ZERO) : ungraceful;
         this.timeout = timeout;

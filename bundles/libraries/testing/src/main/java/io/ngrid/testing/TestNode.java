@@ -1,6 +1,5 @@
 package io.ngrid.testing;
 
-import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
@@ -15,6 +14,7 @@ import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.node.schedule.Definition;
 import io.ngrid.node.schedule.ScheduleFile;

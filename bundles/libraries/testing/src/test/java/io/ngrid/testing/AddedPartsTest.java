@@ -77,7 +77,8 @@ class AddedPartsTest {
     @ParameterizedTest
     @EnumSource
     void partsApplyOnceAndInOrder(Kind kind) {
-        List<String> elements = IntStream.range(0, 250).mapToObj(Integer::toString).toList();
+        List<String> elements =
+                IntStream.range(0, 250).mapToObj(Integer::toString).toList();
         orders.offerAll(elements);
 
         run(kind, true, order -> {
@@ -109,7 +110,8 @@ class AddedPartsTest {
     @ParameterizedTest
     @EnumSource
     void aStepThatIsNotAppliedAffectsOnlyItsElementAndCostsNoAttempt(Kind kind) {
-        DistributedQueue<String> full = grid.queue(QueueSettings.of("full", "string").withCapacity(1), Codecs.string());
+        DistributedQueue<String> full =
+                grid.queue(QueueSettings.of("full", "string").withCapacity(1), Codecs.string());
         OfferOptions once = OfferOptions.NONE.withDeduplicationKey("once");
         full.offer("earlier", once);
         orders.offerAll(List.of("full", "duplicate", "plain", "changed", "done"));
@@ -197,7 +199,9 @@ class AddedPartsTest {
         run(Kind.DEFAULT, true, order -> {
             Delivery.current().orElseThrow().addToAck(invoices.offering("kept"));
             for (Runnable call : List.<Runnable>of(order::ack, order::ackAsync, order::ackWith, order::acking)) {
-                assertThatThrownBy(call::run).isInstanceOf(IllegalStateException.class).hasMessageContaining("after addToAck");
+                assertThatThrownBy(call::run)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContaining("after addToAck");
             }
         });
 
@@ -208,7 +212,8 @@ class AddedPartsTest {
     void partsThatCouldNeverApplyAreRefused() throws InterruptedException {
         orders.offerAll(List.of("received", "settled", "used", "returned"));
         AtomicPart part = invoices.offering("never");
-        Delivery<String> received = orders.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow();
+        Delivery<String> received =
+                orders.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow();
         assertThatThrownBy(() -> received.addToAck(part)).hasMessageContaining("use ackWith instead");
         List<Delivery<String>> returned = new CopyOnWriteArrayList<>();
 

@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The promises of docs/java/batches.md. */
 @Timeout(120)
 class BatchWorkerTest {
-    private static final ConsumerSettings WAITING = ConsumerSettings.DEFAULT.withBatch(3, ConsumerSettings.MAX_BATCH_WAIT);
+    private static final ConsumerSettings WAITING =
+            ConsumerSettings.DEFAULT.withBatch(3, ConsumerSettings.MAX_BATCH_WAIT);
 
     @AutoClose
     private final TestNode grid = TestNode.start();
@@ -42,11 +43,12 @@ class BatchWorkerTest {
     /** Each call, as the elements with their attempts. */
     private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
 
-    private final BatchListener<String> recorder = batch ->
-            calls.add(batch.stream().map(each -> each.element() + each.attempt()).collect(Collectors.joining(" ")));
+    private final BatchListener<String> recorder = batch -> calls.add(
+            batch.stream().map(each -> each.element() + each.attempt()).collect(Collectors.joining(" ")));
 
     private DistributedQueue<String> queue(DeliverySettings settings, String... elements) {
-        DistributedQueue<String> queue = grid.queue(QueueSettings.of("orders", "string").with(settings), Codecs.string());
+        DistributedQueue<String> queue =
+                grid.queue(QueueSettings.of("orders", "string").with(settings), Codecs.string());
         queue.offerAll(List.of(elements));
         return queue;
     }
@@ -59,7 +61,12 @@ class BatchWorkerTest {
     }
 
     private static void awaitInFlight(DistributedQueue<?> queue, int count) {
-        await().forever().until(() -> queue.admin().list(ElementState.IN_FLIGHT, 0, 100).elements().size() == count);
+        await().forever()
+                .until(() -> queue.admin()
+                                .list(ElementState.IN_FLIGHT, 0, 100)
+                                .elements()
+                                .size()
+                        == count);
     }
 
     private static void failFor(String element, List<Delivery<String>> batch) {
@@ -71,7 +78,8 @@ class BatchWorkerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 150, 10_000})
     void aBacklogArrivesInFullBatchesAndInOrder(int prefetch) {
-        List<String> elements = IntStream.range(0, 1_250).mapToObj(Integer::toString).toList();
+        List<String> elements =
+                IntStream.range(0, 1_250).mapToObj(Integer::toString).toList();
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET, elements.toArray(String[]::new));
         List<List<String>> batches = new CopyOnWriteArrayList<>();
         BatchListener<String> listener = batch -> {
@@ -120,7 +128,8 @@ class BatchWorkerTest {
     void aStaleElementDoesNotPreventTheOtherAcknowledgements() {
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "deleted", "c");
 
-        Duration waited = grid.runUntilEmpty(orders, recording(batch -> orders.admin().delete(2)));
+        Duration waited =
+                grid.runUntilEmpty(orders, recording(batch -> orders.admin().delete(2)));
 
         assertThat(calls).containsExactly("a1 deleted1 c1");
         assertThat(waited).isZero();
@@ -213,7 +222,8 @@ class BatchWorkerTest {
     void aBatchOfLargeElementsStopsWaiting() throws InterruptedException {
         DistributedQueue<byte[]> files = grid.queue("files", Codecs.bytes());
         BatchListener<byte[]> listener = batch -> calls.add("" + batch.size());
-        try (QueueConsumer consumer = files.consume(WAITING.withBatch(100, ConsumerSettings.MAX_BATCH_WAIT), listener)) {
+        try (QueueConsumer consumer =
+                files.consume(WAITING.withBatch(100, ConsumerSettings.MAX_BATCH_WAIT), listener)) {
             for (int i = 0; i < 16; i++) {
                 files.offer(new byte[1 << 20]);
             }
@@ -236,7 +246,8 @@ class BatchWorkerTest {
     void aBatchThatExceedsHandlingMaxIsRepeatedOneByOne() throws InterruptedException {
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "c");
         ConsumerSettings settings = WAITING.withLease(Duration.ofSeconds(3)).withHandlingMax(Duration.ofSeconds(3));
-        try (QueueConsumer consumer = orders.consume(settings, recording(batch -> new CountDownLatch(batch.size() - 1).await()))) {
+        try (QueueConsumer consumer =
+                orders.consume(settings, recording(batch -> new CountDownLatch(batch.size() - 1).await()))) {
             assertThat(List.of(calls.take(), calls.take(), calls.take(), calls.take()))
                     .containsExactly("a1 b1 c1", "a1", "b1", "c1");
         }
@@ -245,8 +256,8 @@ class BatchWorkerTest {
     @Test
     void closingReleasesAnInterruptedBatchWithoutAnAttempt() throws InterruptedException {
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "c");
-        try (QueueConsumer consumer =
-                orders.consume(WAITING.withShutdownGrace(Duration.ZERO), recording(batch -> new CountDownLatch(1).await()))) {
+        try (QueueConsumer consumer = orders.consume(
+                WAITING.withShutdownGrace(Duration.ZERO), recording(batch -> new CountDownLatch(1).await()))) {
             assertThat(calls.take()).isEqualTo("a1 b1 c1");
         }
         awaitInFlight(orders, 0);

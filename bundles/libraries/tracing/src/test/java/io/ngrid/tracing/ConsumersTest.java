@@ -1,12 +1,12 @@
 package io.ngrid.tracing;
 
-import io.ngrid.api.BatchListener;
 import static io.ngrid.tracing.TracedNode.count;
 import static io.ngrid.tracing.TracedNode.error;
 import static io.ngrid.tracing.TracedNode.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
@@ -77,7 +77,8 @@ class ConsumersTest {
         traced.grid.runUntilEmpty(invoices, invoice -> {});
 
         SpanData send = traced.span("send invoices");
-        assertThat(send.getParentSpanId()).isEqualTo(traced.span("process orders").getSpanId());
+        assertThat(send.getParentSpanId())
+                .isEqualTo(traced.span("process orders").getSpanId());
         assertThat(traced.span("process invoices").getParentSpanId()).isEqualTo(send.getSpanId());
     }
 
@@ -94,7 +95,9 @@ class ConsumersTest {
         assertThat(current).containsExactly(batch.getSpanContext());
         assertThat(batch.getParentSpanContext().isValid()).isFalse();
         assertThat(links(batch))
-                .isEqualTo(traced.spans("send orders").stream().map(SpanData::getSpanId).toList());
+                .isEqualTo(traced.spans("send orders").stream()
+                        .map(SpanData::getSpanId)
+                        .toList());
         assertThat(traced.spans("receive orders")).isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package io.ngrid.itests.karaf;
 
-import io.ngrid.api.Delivery;
-import io.ngrid.api.BatchListener;
 import static org.awaitility.Awaitility.await;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotSame;
 import static org.junit.Assert.assertTrue;
 
+import io.ngrid.api.BatchListener;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
@@ -114,7 +114,8 @@ public class ConsumerCase extends KarafTestSupport {
     public void batchListenerWaitsForAFullBatch() throws Exception {
         Ssh shell = new Ssh(getSshPort());
         List<List<String>> batches = new CopyOnWriteArrayList<>();
-        BatchListener<String> listener = batch -> batches.add(batch.stream().map(Delivery::element).toList());
+        BatchListener<String> listener =
+                batch -> batches.add(batch.stream().map(Delivery::element).toList());
         ServiceRegistration<?> service = bundleContext.registerService(
                 BatchListener.class,
                 listener,
