@@ -175,6 +175,7 @@ record Receiver<E>(
     private boolean mayGrow(ConsumerThread thread, OpenBatch<E> open) {
         return open.elements().size() < order.limit(batches.max())
                 && !isDeliveredAlone(open.elements().get(0))
+                && WorkerDelivery.standingOf(open.elements().get(0).delivery()) == Standing.HELD
                 && buffer.isAccepting()
                 && !leases.hasUnconfirmedReleases()
                 && bytes(thread, open) < BatchLimits.MAX_BYTES;

@@ -94,6 +94,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** See {@link StepOutcomes#record}. */
     synchronized void recordStep(AtomicResult.@Nullable Status status) {
+        requireNoAddedParts("atomically");
         step = status == AtomicResult.Status.DUPLICATE ? Step.DUPLICATE : Step.OPEN;
         refusal = status == AtomicResult.Status.FULL ? new CapacityReachedException() : null;
         if (status == AtomicResult.Status.DONE) {

@@ -198,7 +198,12 @@ class AddedPartsTest {
 
         run(Kind.DEFAULT, true, order -> {
             Delivery.current().orElseThrow().addToAck(invoices.offering("kept"));
-            for (Runnable call : List.<Runnable>of(order::ack, order::ackAsync, order::ackWith, order::acking)) {
+            for (Runnable call : List.<Runnable>of(
+                    order::ack,
+                    order::ackAsync,
+                    order::ackWith,
+                    order::acking,
+                    () -> grid.node().atomically(new AtomicPart.Ack("orders", order.id())))) {
                 assertThatThrownBy(call::run)
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("after addToAck");

@@ -211,6 +211,17 @@ class BatchWorkerTest {
     }
 
     @Test
+    void pausingTheQueueReleasesAWaitingBatch() {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a");
+        try (QueueConsumer consumer = orders.consume(WAITING, recorder)) {
+            awaitInFlight(orders, 1);
+            orders.admin().pause();
+            awaitInFlight(orders, 0);
+        }
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
     void anIncompleteBatchStartsWhenItsWaitEnds() throws InterruptedException {
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b");
         try (QueueConsumer consumer = orders.consume(WAITING.withBatch(3, Duration.ofMillis(20)), recorder)) {
