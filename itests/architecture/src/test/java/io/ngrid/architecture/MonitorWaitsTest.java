@@ -27,10 +27,9 @@ class MonitorWaitsTest {
     private static final List<String> EXCEPTIONS = List.of(
             // Only NGrid's own platform threads wait here. Other threads enter the monitor meanwhile, because
             // Object.wait releases it.
-            "Acknowledger.awaitFirst",
+            "Acknowledger.awaitWork",
             "ListenerThread.awaitSignal",
             "ListenerThread.backOff",
-            "PrefetchBuffer.awaitDemand",
             "PrefetchBuffer.take",
             "SingletonRunner.awaitClose",
             "SingletonRunner.waitForEnd",

@@ -46,6 +46,7 @@ class WithoutQuorumTest {
     /** Applications implement these interfaces, or they are values. Those for gateways only report local state. */
     private static final Set<String> WITHOUT_CALLS = Set.of(
             "AtomicPart",
+            "BatchListener",
             "ClientConnection",
             "ClientGateway",
             "ClusterReady",
@@ -154,7 +155,8 @@ class WithoutQuorumTest {
                         && !WITHOUT_CALLS.contains(type.getSimpleName())) {
                     Arrays.stream(type.getMethods())
                             .filter(method -> !Modifier.isStatic(method.getModifiers()))
-                            .filter(method -> !method.getName().matches("equals|hashCode"))
+                            // Only the deliveries of a worker take addToAck, which sends nothing.
+                            .filter(method -> !method.getName().matches("equals|hashCode|addToAck"))
                             .forEach(method -> calls.add(new Call(type, method, kindOf(type, method))));
                 }
             }

@@ -164,8 +164,11 @@ class ListenerSettingsTest {
         "ngrid.retry.delay, 31d, 1ms to 30d",
         "ngrid.retry.delay.max, 999ms, at least ngrid.retry.delay",
         "ngrid.retry.delay.max, 31d, at most 30d",
+        "ngrid.batch.max, 0, 1 to 1000",
+        "ngrid.batch.max, 1001, 1 to 1000",
+        "ngrid.batch.wait, 301s, 0s to 5m",
         "ngrid.shutdown.grace, 61m, 0s to 1h",
-        "ngrid.concurency, 4, 'the keys ngrid.queue, ngrid.concurrency, ngrid.prefetch, ngrid.lease, ngrid.handling.max'",
+        "ngrid.concurency, 4, 'the keys ngrid.queue, ngrid.concurrency, ngrid.prefetch, ngrid.batch.max, ngrid.batch.wait, ngrid.lease'",
         "ngrid.queue, or*ders, name of a queue"
     })
     void errorNamesListenerPropertyValueAndAllowedValues(String key, String value, String allowed) {

@@ -362,7 +362,7 @@ class AdministeredFactoryTest extends LinksFixture {
     }
 
     @Test
-    void whileItIsDisconnectedABrowserWaitsAndOnlyAnEmptyCommitSucceeds() throws Exception {
+    void whileItIsDisconnectedOnlyAnEmptyCommitReturns() throws Exception {
         queue().addAll(numbers(0, 5));
         NGridConnectionFactory factory = bean();
         try (JMSContext context = factory.createContext();
@@ -372,12 +372,13 @@ class AdministeredFactoryTest extends LinksFixture {
             var producer = transacted.createProducer();
             Set<String> texts = new TreeSet<>();
             Caller browser;
+            Caller commit;
             cluster.server(1).close();
             try {
                 await().until(() -> !factory.isConnected());
                 transacted.commit();
                 producer.send(transacted.createQueue(name), "dropped");
-                assertThatThrownBy(transacted::commit).hasMessageContaining("rolled back");
+                commit = new Caller(transacted::commit).awaitBlocked();
                 browser = new Caller(() -> {
                             while (browsed.hasMoreElements()) {
                                 texts.add(text((Message) browsed.nextElement()));
@@ -387,6 +388,7 @@ class AdministeredFactoryTest extends LinksFixture {
             } finally {
                 cluster.restartServer(1);
             }
+            assertThat(commit.join()).hasMessageContaining("rolled back");
             assertThat(browser.join()).isNull();
             assertThat(texts).containsExactlyElementsOf(numbers(0, 5));
         }

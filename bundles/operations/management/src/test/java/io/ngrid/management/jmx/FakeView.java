@@ -238,6 +238,12 @@ final class FakeView implements NodeView {
                 queues.stream()
                         .map(queue -> QueueSettings.of(queue.name(), queue.codec()))
                         .toList();
+            case "queueSettings" ->
+                node().queues().stream()
+                        .filter(queue -> queue.name().equals(args[0]))
+                        .findAny();
+            case "mapSettings" ->
+                node().maps().stream().filter(map -> map.name().equals(args[0])).findAny();
             case "maps" ->
                 maps.stream()
                         .map(map -> MapSettings.of(map.name(), map.keyCodec(), map.valueCodec()))

@@ -33,7 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -259,18 +259,30 @@ class CreateTest {
         List<QueueSettings> queues = view.node().queues();
         List<MapSettings> maps = view.node().maps();
         AtomicInteger asked = new AtomicInteger();
-        Map<String, Object> stale = Map.of("queues", queues, "maps", maps, "locks", List.of());
-        Function<String, @Nullable Object> replica = method -> asked.get() < attempts ? stale.get(method) : null;
+        BiFunction<String, Object[], @Nullable Object> replica = (method, args) -> asked.get() >= attempts
+                ? null
+                : switch (method) {
+                    case "queues" -> queues;
+                    case "maps" -> maps;
+                    case "locks" -> List.of();
+                    case "queueSettings" ->
+                        queues.stream()
+                                .filter(queue -> queue.name().equals(args[0]))
+                                .findAny();
+                    case "mapSettings" ->
+                        maps.stream().filter(map -> map.name().equals(args[0])).findAny();
+                    default -> null;
+                };
         NGridNode node = overriding(NGridNode.class, view.managedNode(), replica);
-        return overriding(NodeView.class, view, method -> {
+        return overriding(NodeView.class, view, (method, args) -> {
             asked.addAndGet(method.equals("statusNow") ? 1 : 0);
-            return method.equals("managedNode") ? node : replica.apply(method);
+            return method.equals("managedNode") ? node : replica.apply(method, args);
         });
     }
 
-    private static <T> T overriding(Class<T> type, T target, Function<String, @Nullable Object> results) {
+    private static <T> T overriding(Class<T> type, T target, BiFunction<String, Object[], @Nullable Object> results) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
-            Object result = results.apply(method.getName());
+            Object result = results.apply(method.getName(), args);
             try {
                 return result != null ? result : method.invoke(target, args);
             } catch (InvocationTargetException e) {
