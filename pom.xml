@@ -40,6 +40,7 @@
     <ngrid.services.version>1.12.0</ngrid.services.version>
     <ngrid.jms.version>1.12.0</ngrid.jms.version>
     <ngrid.camel.version>1.12.0</ngrid.camel.version>
+    <ngrid.outbox.version>1.12.0</ngrid.outbox.version>
     <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
 
     <!-- Runtime -->
@@ -85,6 +86,10 @@
     <awaitility.version>4.3.0</awaitility.version>
     <camel.version>4.22.0</camel.version>
     <camel4.lts.version>4.18.0</camel4.lts.version>
+    <h2.version>2.5.252</h2.version>
+    <hikari.version>7.1.0</hikari.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <postgresql.version>42.7.13</postgresql.version>
     <guava.testlib.version>33.7.2-jre</guava.testlib.version>
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9</asm.version>
@@ -110,7 +115,7 @@
     <ngrid.test.tries>10</ngrid.test.tries>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
     <!-- A test with one of these tags runs only in that suite. The gate adds the other tests with the tag "slow" to the default build. -->
-    <ngrid.test.suites>upgrade,hosts,faults,jms,manual,proof</ngrid.test.suites>
+    <ngrid.test.suites>upgrade,hosts,faults,jms,manual,proof,database</ngrid.test.suites>
     <ngrid.test.excludedTags>slow,${ngrid.test.suites}</ngrid.test.excludedTags>
     <!-- Surefire and Failsafe read these. A test's output goes to CLASS-output.txt, next to its report. -->
     <forkCount>${ngrid.test.forks}</forkCount>
@@ -228,6 +233,11 @@
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-camel</artifactId>
         <version>${ngrid.camel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-outbox</artifactId>
+        <version>${ngrid.outbox.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>

@@ -45,6 +45,7 @@
     <module>libraries/testing</module>
     <module>libraries/jmx</module>
     <module>libraries/camel</module>
+    <module>libraries/outbox</module>
     <module>libraries/opentelemetry</module>
     <module>libraries/tracing</module>
     <module>libraries/spring-boot-starter</module>
@@ -303,6 +304,7 @@ Import-Package: ${ngrid-imports}, *
                 <include>io/ngrid/json/*.java</include>
                 <include>io/ngrid/management/*.java</include>
                 <include>io/ngrid/node/*.java</include>
+                <include>io/ngrid/outbox/*.java</include>
                 <include>io/ngrid/spi/view/*.java</include>
                 <include>io/ngrid/spring/*.java</include>
                 <include>io/ngrid/storage/*.java</include>

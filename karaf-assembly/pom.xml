@@ -192,6 +192,7 @@
             <feature>ngrid-amqp</feature>
             <feature>ngrid-jms</feature>
             <feature>ngrid-jakarta-jms</feature>
+            <feature>ngrid-outbox</feature>
             <feature>ngrid-tracing</feature>
           </installedFeatures>
           <!-- By default Karaf lets every user run a command that no access list names. -->

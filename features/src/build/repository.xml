@@ -50,6 +50,7 @@
     <publish group="libraries" module="tracing"/>
     <publish group="libraries" module="opentelemetry" version="${opentelemetry.version}"/>
     <publish group="libraries" module="camel" version="${ngrid.camel.version}"/>
+    <publish group="libraries" module="outbox" version="${ngrid.outbox.version}"/>
     <copy file="${root}/bundles/libraries/bom/pom.xml" tofile="${repository}/io/ngrid/ngrid-bom/${project.version}/ngrid-bom-${project.version}.pom"/>
     <publish module="examples/producer" artifact="ngrid-example-producer"/>
     <publish module="examples/consumer" artifact="ngrid-example-consumer"/>

@@ -67,6 +67,10 @@
       <bundle>mvn:io.ngrid/ngrid-camel/${ngrid.camel.version}</bundle>
     </conditional>
     <conditional>
+      <condition>ngrid-outbox</condition>
+      <bundle>mvn:io.ngrid/ngrid-outbox/${ngrid.outbox.version}</bundle>
+    </conditional>
+    <conditional>
       <condition>ngrid-tracing</condition>
       <!-- Below the default level, so that the first and last calls of the applications are traced. -->
       <bundle start-level="79">mvn:io.ngrid/ngrid-tracing/${project.version}</bundle>
@@ -90,6 +94,10 @@
 
   <!-- It names no feature of Camel, so that the application chooses the version, and the KAR needs no other repository. -->
   <feature name="ngrid-camel" version="${project.version}" description="A cluster service and an idempotent repository; needs camel-core 3.22">
+    <feature>ngrid</feature>
+  </feature>
+
+  <feature name="ngrid-outbox" version="${project.version}" description="Offers and publications within JDBC transactions">
     <feature>ngrid</feature>
   </feature>
 

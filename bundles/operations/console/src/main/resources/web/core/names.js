@@ -28,4 +28,4 @@ export const withDisplayNames = (text) => text.replace(/[\w.-]*[\w-]/g, displayN
  * Whether NGrid keeps its own state in a map. The server refuses changes to it.
  * @param {string} map
  */
-export const isInternalMap = (map) => map === "ngrid.schedules" || map === "ngrid.amqp.claims";
+export const isInternalMap = (map) => ["ngrid.schedules", "ngrid.amqp.claims", "ngrid.outbox"].includes(map);

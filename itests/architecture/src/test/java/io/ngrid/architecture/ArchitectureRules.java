@@ -48,6 +48,7 @@ record ArchitectureRules(String base) {
                     List.of("api", "spi.settings", "spi.callback", "spi.held")), // it embeds copies of those
             Map.entry("json", List.of("api")),
             Map.entry("camel", List.of("api")),
+            Map.entry("outbox", List.of("api")),
             Map.entry("tracing", List.of("api")),
             Map.entry("amqp", List.of("api", "spi")),
             Map.entry("jms", List.of("api", "spi.settings")), // it embeds a copy
@@ -57,7 +58,7 @@ record ArchitectureRules(String base) {
             Map.entry("console", List.of("api", "spi")),
             Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage", "amqp")),
             Map.entry("jmx", List.of("api", "spi", "management", "metrics")),
-            Map.entry("spring", List.of("api", "spi", "node", "json", "jmx", "metrics", "camel", "testing")),
+            Map.entry("spring", List.of("api", "spi", "node", "json", "jmx", "metrics", "camel", "outbox", "testing")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 
@@ -66,7 +67,7 @@ record ArchitectureRules(String base) {
 
     /** The packages whose public classes applications use, without their subpackages. */
     private static final Set<String> PUBLIC_PACKAGES =
-            Set.of("api", "amqp", "camel", "jmx", "management", "spring", "testing", "tracing");
+            Set.of("api", "amqp", "camel", "jmx", "management", "outbox", "spring", "testing", "tracing");
 
     /** The entry points for plain Java in other packages. The classes in their signatures count as used. */
     private static final Set<String> PUBLIC_CLASSES = Set.of(

@@ -100,6 +100,7 @@ class StableBundlesTest {
                 built("api", "api", "api/bnd.bnd"),
                 built("services", "services", "services/bnd.bnd"),
                 built("libraries/camel", "libraries/camel", "libraries/camel/bnd.bnd"),
+                built("libraries/outbox", "libraries/outbox", "libraries/outbox/bnd.bnd"),
                 built(
                         "messaging/jms",
                         "messaging/jakarta-jms",

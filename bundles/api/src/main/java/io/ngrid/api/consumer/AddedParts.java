@@ -30,6 +30,13 @@ record AddedParts(List<AtomicPart> parts, @Nullable Supplier<Runnable> traceCont
         return parts.isEmpty() ? null : new AddedParts(new ArrayList<>(parts), hook == null ? null : hook.capture());
     }
 
+    /** Returns null if no part remains. */
+    @Nullable
+    AddedParts first(int count) {
+        parts.subList(Math.min(count, parts.size()), parts.size()).clear();
+        return parts.isEmpty() ? null : this;
+    }
+
     /** Starts the step, or runs it if it cannot be started. Only waiting for it throws its exception. */
     PendingAck start(Delivery<?> delivery, boolean withNext) {
         Runnable restore = traceContext == null ? null : traceContext.get();

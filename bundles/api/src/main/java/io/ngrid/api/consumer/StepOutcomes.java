@@ -23,6 +23,17 @@ public final class StepOutcomes {
     private StepOutcomes() {}
 
     /**
+     * Records that a step is about to be sent.
+     *
+     * @param parts the parts of the step
+     * @throws IllegalStateException if one of its deliveries must not be acknowledged in this way
+     * @since 1.12
+     */
+    public static void begin(List<? extends AtomicPart> parts) {
+        forEachDelivery(parts, TrackingDelivery::beginStep);
+    }
+
+    /**
      * Records the state of a step.
      *
      * @param parts the parts of the step

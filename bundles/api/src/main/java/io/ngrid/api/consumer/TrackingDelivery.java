@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.BatchListener;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The delivery passed to a listener. Records what the listener does with it, on any thread. */
 final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
@@ -27,11 +30,13 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         DUPLICATE
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(TrackingDelivery.class);
     private static final ThreadLocal<@Nullable Delivery<?>> CURRENT = new ThreadLocal<>();
 
     private final HeldDelivery<E> held;
     private final Delivery<E> delivery;
     private final @Nullable EarlyReceive<E> early;
+    private final ListenerTransactions transactions;
     private volatile boolean settled;
     private volatile boolean reportedLost;
 
@@ -41,12 +46,15 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private @Nullable Throwable refusal;
     private @Nullable AddedParts added;
     private boolean returned;
+    private boolean ackAwaitsCommit;
+    private boolean rolledBack;
 
     /** @param early null if the next element is never received before the listener has returned */
-    TrackingDelivery(HeldDelivery<E> held, @Nullable EarlyReceive<E> early) {
+    TrackingDelivery(HeldDelivery<E> held, @Nullable EarlyReceive<E> early, ListenerTransactions transactions) {
         this.held = held;
         this.delivery = held.delivery();
         this.early = early;
+        this.transactions = transactions;
     }
 
     HeldDelivery<E> held() {
@@ -59,6 +67,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** Calls a listener. Only a {@link BatchListener} can be passed several deliveries. */
     static <E> void pass(List<TrackingDelivery<E>> deliveries, QueueListener<E> listener) throws Exception {
+        ListenerTransactions transactions = deliveries.get(0).transactions;
+        ListenerTransactions.setCurrent(transactions);
         try {
             if (listener instanceof BatchListener<E> batches) {
                 batches.onBatch(List.copyOf(deliveries));
@@ -68,8 +78,25 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
             }
         } finally {
             CURRENT.set(null); // keeps the thread's map entry, which every element needs
+            ListenerTransactions.setCurrent(null);
             deliveries.forEach(TrackingDelivery::listenerReturned);
         }
+        String problem = transactions.problem();
+        if (problem != null && !deliveries.stream().allMatch(TrackingDelivery::isSettled)) {
+            throw notCommitted(problem);
+        }
+    }
+
+    private static IllegalStateException notCommitted(String problem) {
+        return new IllegalStateException("the listener has returned, but " + problem
+                + "; to discard an element, reject it, or acknowledge it outside the transaction");
+    }
+
+    /** The failure of a listener that has not repeated the acknowledgement or the parts that a rollback has discarded; otherwise null. */
+    synchronized @Nullable Exception rollbackFailure() {
+        return rolledBack && !settled && added == null && step == Step.NONE
+                ? notCommitted("the transaction in which it acknowledged the element was rolled back")
+                : null;
     }
 
     private synchronized void listenerReturned() {
@@ -90,6 +117,16 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
      */
     synchronized boolean isUnfinished() {
         return step == Step.OPEN || (step == Step.NONE && reportedLost);
+    }
+
+    /** See {@link StepOutcomes#begin}. */
+    void beginStep() {
+        recordStep(null); // first, so that a listener that catches the exception does not lose the step's other parts
+        if (transactions.isOpen()) {
+            throw new IllegalStateException("cannot acknowledge " + this + " with ackWith or acking() while its"
+                    + " listener's transaction is open, because a rollback would lose the element; pass the other parts"
+                    + " to addToAck, which applies them after the commit");
+        }
     }
 
     /** See {@link StepOutcomes#record}. */
@@ -195,6 +232,58 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     @Override
     public void ack() {
         requireNoAddedParts("ack");
+        if (!ackAfterCommit(this::ackCommitted)) {
+            ackNow();
+        }
+    }
+
+    /** Returns false if no transaction is open. */
+    private synchronized boolean ackAfterCommit(Runnable ack) {
+        boolean earlier = ackAwaitsCommit;
+        ackAwaitsCommit = transactions.record(new ListenerTransactions.Effect() {
+            @Override
+            public void commit() {
+                if (!settled) {
+                    ack.run();
+                }
+            }
+
+            @Override
+            public void undo(boolean outermost) {
+                restore(earlier, 0, outermost);
+            }
+        });
+        return ackAwaitsCommit;
+    }
+
+    /** An exception would suggest that the commit has failed. The worker repeats a failed acknowledgement when the listener has returned. */
+    private void ackCommitted() {
+        try {
+            ackNow();
+        } catch (RuntimeException e) {
+            logFailedAck(e);
+        }
+    }
+
+    private void startCommittedAck() {
+        var unused = startAck().whenComplete((done, failure) -> {
+            if (failure != null) {
+                logFailedAck(failure);
+            }
+        });
+    }
+
+    private void logFailedAck(Throwable failure) {
+        LOG.warn("cannot acknowledge {} after the commit: {}", this, Printable.message(failure.getMessage()));
+    }
+
+    private synchronized void restore(boolean awaitedCommit, int parts, boolean outermost) {
+        ackAwaitsCommit = awaitedCommit;
+        added = added == null ? null : added.first(parts);
+        rolledBack |= outermost;
+    }
+
+    private void ackNow() {
         settle(() -> {
             var unused = acknowledge(List.of(), () -> {
                 delivery.ack();
@@ -210,14 +299,23 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public synchronized void addToAck(AtomicPart... parts) {
-        String obstacle = returned
-                ? "its listener has returned"
-                : settled ? "it is settled" : step != Step.NONE ? "it was used in another step" : null;
+        String obstacle = obstacleToAddedParts();
         if (obstacle != null) {
             throw new IllegalStateException("cannot add parts to the acknowledgement of " + this + ", because "
                     + obstacle + "; call addToAck from the listener, in place of ack, ackWith and acking");
         }
+        int earlier = added == null ? 0 : added.parts().size();
         added = AddedParts.append(added, parts);
+        var unused = transactions.record(outermost -> restore(false, earlier, outermost));
+    }
+
+    private @Nullable String obstacleToAddedParts() {
+        if (returned) {
+            return "its listener has returned";
+        } else if (settled || ackAwaitsCommit) {
+            return "it is settled";
+        }
+        return step == Step.NONE ? null : "it was used in another step";
     }
 
     synchronized boolean hasAddedParts() {
@@ -271,6 +369,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     @Override
     public AtomicResult ackWith(AtomicPart... others) {
         requireNoAddedParts("ackWith");
+        beginStep();
         return step(() -> acknowledge(List.of(others), () -> delivery.ackWith(others)));
     }
 
@@ -302,6 +401,11 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     @Override
     public CompletableFuture<Void> ackAsync() {
         requireNoAddedParts("ackAsync");
+        // A future that waited for the commit would block a listener that joins it.
+        return ackAfterCommit(this::startCommittedAck) ? CompletableFuture.completedFuture(null) : startAck();
+    }
+
+    private CompletableFuture<Void> startAck() {
         settled = true;
         return delivery.ackAsync();
     }

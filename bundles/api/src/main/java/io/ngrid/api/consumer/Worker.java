@@ -134,12 +134,13 @@ record Worker<E>(
             ConsumerThread thread, HeldBatch<E> batch, EarlyReceive<E> early, long now) {
         List<HeldDelivery<E>> startable = startable(batch.elements());
         List<TrackingDelivery<E>> started = new ArrayList<>(startable.size());
+        ListenerTransactions transactions = new ListenerTransactions();
         thread.enter(batch, now); // first, so that close() can interrupt any call that it cannot prevent
         for (HeldDelivery<E> held : startable) {
             if (!held.begin(now)) {
                 break; // another thread is releasing the elements, and later ones must not overtake this one
             }
-            started.add(new TrackingDelivery<>(held, listener instanceof BatchListener ? null : early));
+            started.add(new TrackingDelivery<>(held, listener instanceof BatchListener ? null : early, transactions));
         }
         if (started.isEmpty()) {
             thread.exit();
@@ -192,6 +193,12 @@ record Worker<E>(
         boolean hasReturned() {
             return abort == ConsumerThread.Abort.NONE && failure == null;
         }
+
+        @Nullable
+        Failure failureOf(TrackingDelivery<?> tracking) {
+            Exception rollback = failure == null ? tracking.rollbackFailure() : null;
+            return rollback == null ? failure : Failure.ofListener(rollback);
+        }
     }
 
     private Outcome call(ConsumerThread thread, List<TrackingDelivery<E>> started) {
@@ -214,7 +221,7 @@ record Worker<E>(
             ConsumerThread thread, List<TrackingDelivery<E>> started, Outcome outcome) {
         switch (outcome.abort()) {
             case NONE -> {
-                started.removeIf(tracking -> !redeliveries.returnUnlessDone(tracking, outcome.failure()));
+                started.removeIf(tracking -> !redeliveries.returnUnlessDone(tracking, outcome.failureOf(tracking)));
                 return started;
             }
             case TIMEOUT -> redeliveries.timedOut(started.get(0), thread);

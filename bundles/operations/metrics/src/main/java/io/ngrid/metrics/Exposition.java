@@ -32,6 +32,7 @@ public final class Exposition {
             DataMetrics.collect(monitoring, status, families);
             GatewayMetrics.collect(monitoring.gateways(), families);
         }
+        OutboxMetrics.collect(families);
         return families.snapshots();
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.spi.admin;
 
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.view.Schedules;
 
@@ -13,6 +14,6 @@ public final class InternalMaps {
 
     /** Returns whether a map belongs to NGrid. The console's {@code names.js} has the same list. */
     public static boolean contains(String map) {
-        return map.equals(Schedules.MAP) || map.equals(GatewayNode.CLAIMS);
+        return map.equals(Schedules.MAP) || map.equals(GatewayNode.CLAIMS) || map.equals(Outboxes.MAP);
     }
 }

@@ -95,6 +95,7 @@ class RepositoryIT {
                 "ngrid-jmx",
                 "ngrid-amqp",
                 "ngrid-camel",
+                "ngrid-outbox",
                 "ngrid-spring-boot-starter",
                 "ngrid-testing",
                 "ngrid-tracing",

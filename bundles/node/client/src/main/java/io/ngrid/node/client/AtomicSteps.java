@@ -193,7 +193,7 @@ public final class AtomicSteps {
     }
 
     private SplitParts prepare(List<? extends AtomicPart> parts) {
-        StepOutcomes.record(parts, null);
+        StepOutcomes.begin(parts);
         if (parts.isEmpty() || parts.size() > NGridNode.MAX_PARTS) {
             throw new IllegalArgumentException(
                     "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);

@@ -1,0 +1,179 @@
+package io.ngrid.outbox;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.OverloadedException;
+import io.ngrid.api.Printable;
+import io.ngrid.api.StorageFullException;
+import io.ngrid.api.SubscriptionFullException;
+import io.ngrid.api.Versioned;
+import io.ngrid.api.consumer.Outboxes;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves one batch from the table to the cluster exactly once, with any number of concurrent relays and without locks.
+ *
+ * <p>A map entry names the rows of the last batch. A relay reads it, deletes those rows, and selects others. It then offers these and replaces
+ * the entry in one atomic operation, on the condition that the entry is unchanged. So every row that has been sent is either deleted or named by
+ * the entry, however long a process, the database or the cluster was away.
+ */
+final class Handover {
+    /** What became of a selection. */
+    sealed interface Result {}
+
+    /** The cluster has these rows, of which there may be none. */
+    record Sent(List<Row> rows) implements Result {}
+
+    /** Another relay or an operator has interfered, and nothing was sent. */
+    record Conflict() implements Result {}
+
+    /**
+     * Nothing was sent.
+     *
+     * @param suspects the rows among which the cause is. If the batch had several rows, they can all be valid by themselves
+     * @param alone whether the batch had only one row
+     */
+    record Refused(List<Row> suspects, boolean alone, Cause cause, String reason) implements Result {}
+
+    /** What a refusal of a single row is due to. */
+    enum Cause {
+        ROW,
+        CAPACITY,
+        DESTINATION
+    }
+
+    private static final long UNKNOWN_VERSION = -1;
+
+    private final NGridNode node;
+    private final OutboxTable table;
+    private final PendingCreations creations;
+
+    private @Nullable DistributedMap<String, byte[]> batches;
+    private volatile @Nullable Long identity;
+    private long deletedVersion = UNKNOWN_VERSION;
+
+    Handover(NGridNode node, OutboxTable table, PendingCreations creations) {
+        this.node = node;
+        this.table = table;
+        this.creations = creations;
+    }
+
+    /** Null until the table has been read. Any thread can call it. */
+    @Nullable
+    Long knownIdentity() {
+        return identity;
+    }
+
+    long identity() throws SQLException {
+        Long known = identity;
+        if (known == null) {
+            known = table.identity();
+            identity = known;
+        }
+        return known;
+    }
+
+    /** Must follow each exception, because the map may have been deleted, or the database may have lost a deletion. */
+    void reset() {
+        batches = null;
+        deletedVersion = UNKNOWN_VERSION;
+    }
+
+    /** Throws if the database or the cluster is unavailable, in which case the batch may have been sent. */
+    Result send(Selection selection) throws SQLException {
+        long tableIdentity = identity();
+        String key = Long.toString(tableIdentity);
+        Versioned<byte[]> last = batches().getVersioned(key);
+        SentBatch undeleted = last.version() == deletedVersion ? SentBatch.NONE : SentBatch.decode(last.value());
+        List<Row> rows = table.deleteAndSelect(undeleted, selection, tableIdentity);
+        if (rows == null) {
+            identity = null;
+            reset();
+            return new Conflict();
+        }
+        deletedVersion = last.version();
+        return rows.isEmpty() ? new Sent(rows) : offer(rows, key, last.version());
+    }
+
+    /** Only keeps the table tidy, since the next relay would delete these rows too. */
+    void deleteSent() throws SQLException {
+        table.delete(SentBatch.decode(batches().get(Long.toString(identity()))));
+    }
+
+    private Result offer(List<Row> selected, String key, long version) {
+        List<AtomicPart> parts = new ArrayList<>(selected.size() + 2);
+        for (Row row : selected) {
+            try {
+                creations.complete(row.destination());
+                parts.add(RowContent.decode(row.destination(), row.content()));
+            } catch (RuntimeException e) {
+                if (parts.isEmpty()) {
+                    return refused(List.of(row), e);
+                }
+                break; // the next batch starts with this row
+            }
+        }
+        List<Row> rows = selected.subList(0, parts.size());
+        parts.add(batches().expecting(key, version));
+        parts.add(batches().putting(key, SentBatch.encode(rows)));
+        AtomicResult result;
+        try {
+            result = node.atomically(parts);
+        } catch (RuntimeException e) {
+            return refused(rows, e);
+        }
+        return switch (result.status()) {
+            case DONE -> new Sent(rows);
+            case CHANGED -> new Conflict();
+            case FULL -> full(rows, rows.get(result.part()).destination());
+            case DUPLICATE, LOCK_LOST -> throw new IllegalStateException("unexpected result " + result);
+        };
+    }
+
+    private static Refused full(List<Row> rows, String destination) {
+        List<Row> suspects = rows.stream()
+                .filter(row -> row.destination().equals(destination))
+                .toList();
+        return new Refused(suspects, rows.size() == 1, Cause.CAPACITY, "it is full");
+    }
+
+    /** Rethrows an exception that is not due to the rows. */
+    private static Refused refused(List<Row> rows, RuntimeException e) {
+        Cause cause;
+        if (e instanceof SubscriptionFullException) {
+            cause = Cause.CAPACITY;
+        } else if (e instanceof NoQuorumException
+                || e instanceof OutcomeUnknownException
+                || e instanceof OverloadedException
+                || e instanceof StorageFullException
+                || e instanceof NodeClosedException) {
+            throw e;
+        } else {
+            cause = e instanceof IllegalArgumentException ? Cause.ROW : Cause.DESTINATION;
+        }
+        String reason = Printable.message(Objects.requireNonNullElseGet(e.getMessage(), e::toString));
+        return new Refused(rows, rows.size() == 1, cause, reason);
+    }
+
+    private DistributedMap<String, byte[]> batches() {
+        if (batches == null) {
+            if (node.mapSettings(Outboxes.MAP).isEmpty()) { // a handle would not create a map that has been deleted
+                node.createMap(MapSettings.of(
+                        Outboxes.MAP, Codecs.string().name(), Codecs.bytes().name()));
+            }
+            batches = node.map(Outboxes.MAP, Codecs.string(), Codecs.bytes());
+        }
+        return batches;
+    }
+}

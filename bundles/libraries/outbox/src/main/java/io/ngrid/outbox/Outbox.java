@@ -1,0 +1,184 @@
+package io.ngrid.outbox;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.TraceHook;
+import io.ngrid.api.consumer.Tracing;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+
+/**
+ * Offers and publishes elements as part of a database transaction. Each call inserts a row into the table {@code ngrid_outbox}. After the
+ * commit, a relay adds exactly one element for that row to the cluster, and deletes the row. After a rollback, there is no row and no element.
+ *
+ * <pre>{@code
+ * connection.setAutoCommit(false);
+ * insertOrder(connection, order);
+ * outbox.offer(connection, shipments, order.id());
+ * connection.commit();
+ * }</pre>
+ *
+ * <p>Every instance of an application starts its own outbox on the same table, and any of them can relay a row. Thread-safe.
+ *
+ * @since 1.12
+ */
+public final class Outbox implements AutoCloseable {
+    private final PendingCreations creations;
+    private final RelayThread relay;
+
+    private Outbox(NGridNode node, DataSource dataSource) {
+        this.creations = new PendingCreations(node);
+        this.relay = new RelayThread(node, new OutboxTable(dataSource), creations);
+    }
+
+    /**
+     * Starts a relay. Neither the database nor a quorum has to be available.
+     *
+     * @param node the node whose cluster receives the elements
+     * @param dataSource gives the relay its own connections to the database and schema of the application's connections
+     * @return the outbox, which the application closes before the node and the data source
+     */
+    public static Outbox start(NGridNode node, DataSource dataSource) {
+        Outbox outbox =
+                new Outbox(Objects.requireNonNull(node, "node"), Objects.requireNonNull(dataSource, "dataSource"));
+        outbox.relay.start();
+        return outbox;
+    }
+
+    /**
+     * Like {@link #offer(Connection, DistributedQueue, Object, OfferOptions)}, without options.
+     *
+     * @param connection a connection with an open transaction
+     * @param queue the queue
+     * @param element the element
+     * @param <E> the type of the elements
+     * @throws SQLException if the row cannot be inserted
+     */
+    public <E> void offer(Connection connection, DistributedQueue<E> queue, E element) throws SQLException {
+        offer(connection, queue, element, OfferOptions.NONE);
+    }
+
+    /**
+     * Offers an element if the connection's transaction commits. Needs no quorum.
+     *
+     * @param connection a connection with an open transaction, which this method neither commits nor closes
+     * @param queue the queue
+     * @param element the element, which is encoded during this call
+     * @param options its options; the delay and the time to live start when the element enters the queue
+     * @param <E> the type of the elements
+     * @throws SQLException if the row cannot be inserted
+     * @throws IllegalStateException if the connection is in auto-commit mode
+     * @throws IllegalArgumentException if the element and its options exceed 8,000,000 bytes, or if it would expire during its delay
+     */
+    public <E> void offer(Connection connection, DistributedQueue<E> queue, E element, OfferOptions options)
+            throws SQLException {
+        insert(connection, () -> queue.offering(element, options));
+    }
+
+    /**
+     * Like {@link #publish(Connection, DistributedTopic, Object, OfferOptions)}, without options.
+     *
+     * @param connection a connection with an open transaction
+     * @param topic the topic
+     * @param element the element
+     * @param <E> the type of the elements
+     * @throws SQLException if the row cannot be inserted
+     */
+    public <E> void publish(Connection connection, DistributedTopic<E> topic, E element) throws SQLException {
+        publish(connection, topic, element, OfferOptions.NONE);
+    }
+
+    /**
+     * Publishes an element if the connection's transaction commits, under the rules of
+     * {@link #offer(Connection, DistributedQueue, Object, OfferOptions)}. It reaches the subscriptions that exist when it is relayed.
+     *
+     * @param connection a connection with an open transaction
+     * @param topic the topic
+     * @param element the element
+     * @param options its options
+     * @param <E> the type of the elements
+     * @throws SQLException if the row cannot be inserted
+     */
+    public <E> void publish(Connection connection, DistributedTopic<E> topic, E element, OfferOptions options)
+            throws SQLException {
+        insert(connection, () -> topic.publishing(element, options));
+    }
+
+    /** Makes the relay read the table now. Without this call after a commit, the elements wait for its next poll. Does not block. */
+    public void wakeUp() {
+        relay.wakeUp();
+    }
+
+    /**
+     * Stops the relay after a last pass, for which it waits at most 5 seconds. Another outbox relays the remaining rows, and those of later
+     * calls.
+     */
+    @Override
+    public void close() {
+        relay.close();
+    }
+
+    private void insert(Connection connection, Supplier<AtomicPart> encoder) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new IllegalStateException("the outbox needs an open transaction, but the connection is in auto-commit"
+                    + " mode; call setAutoCommit(false) before the writes that the element belongs to");
+        }
+        AtomicPart.OfferWithOptions offer = (AtomicPart.OfferWithOptions) encoder.get();
+        requireDeliverable(offer.options());
+        creations.addIfUnconfirmed(offer.queue(), encoder);
+        TraceHook hook = Tracing.hook();
+        if (hook == null) {
+            OutboxTable.insert(connection, offer.queue(), offer.element(), offer.options());
+        } else {
+            insertTraced(connection, offer, hook.send(offer.queue(), List.of(offer.options().headers())));
+        }
+        relay.expectCommit();
+    }
+
+    /** The cluster would refuse these options only after the commit, when the caller can no longer react. */
+    private static void requireDeliverable(OfferOptions options) {
+        Duration timeToLive = options.timeToLive().orElse(null);
+        if (timeToLive != null && timeToLive.compareTo(options.delay()) <= 0) {
+            throw new IllegalArgumentException("a time to live of " + Printable.duration(timeToLive)
+                    + " is not allowed: it must be longer than the delay of " + Printable.duration(options.delay()));
+        }
+    }
+
+    private static void insertTraced(Connection connection, AtomicPart.OfferWithOptions offer, TraceHook.Span span)
+            throws SQLException {
+        try {
+            OutboxTable.insert(connection, offer.queue(), offer.element(), withHeaders(offer.options(), span));
+        } catch (SQLException | RuntimeException e) {
+            span.fail(e);
+            throw e;
+        } finally {
+            span.end(null);
+        }
+    }
+
+    /** As for a direct offer, the application's own headers take precedence, and a broken trace is better than a failed call. */
+    private static OfferOptions withHeaders(OfferOptions options, TraceHook.Span span) {
+        OfferOptions traced = options;
+        for (Map.Entry<String, String> header : span.headers().entrySet()) {
+            if (options.headers().containsKey(header.getKey())) {
+                break;
+            }
+            try {
+                traced = traced.withHeader(header.getKey(), header.getValue());
+            } catch (IllegalArgumentException tooLarge) {
+                break;
+            }
+        }
+        return traced;
+    }
+}

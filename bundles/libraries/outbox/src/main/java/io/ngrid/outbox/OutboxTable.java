@@ -1,0 +1,232 @@
+package io.ngrid.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.ngrid.api.OfferOptions;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The statements on the two tables. Each of the relay's statements commits by itself, so a stalled process holds no lock. */
+final class OutboxTable {
+    /** The most bytes of a batch, unless it has only one row. */
+    private static final int MAX_BATCH_BYTES = 1 << 20;
+
+    /** A query returns larger contents only after their sizes are known, which bounds the relay's memory. */
+    private static final int INLINE_BYTES = MAX_BATCH_BYTES / Selection.MAX_ROWS;
+
+    private static final int MAX_ERROR_LENGTH = 1_000;
+
+    private static final String SELECT_IDENTITY = "SELECT id FROM ngrid_outbox_id";
+
+    /**
+     * The table's content at one time.
+     *
+     * @param oldestMillis when the oldest row was inserted; meaningless without rows
+     */
+    record Totals(long rows, long oldestMillis, long refused) {
+        static final Totals EMPTY = new Totals(0, 0, 0);
+    }
+
+    private final DataSource dataSource;
+
+    OutboxTable(DataSource dataSource) {
+        this.dataSource = dataSource;
+    }
+
+    static void insert(Connection connection, String destination, byte[] element, OfferOptions options)
+            throws SQLException {
+        byte[] content = RowContent.encode(element, options);
+        try (PreparedStatement insert = connection.prepareStatement(
+                "INSERT INTO ngrid_outbox (token, destination, key_hash, content, created_at) VALUES (?, ?, ?, ?, ?)")) {
+            insert.setLong(1, ThreadLocalRandom.current().nextLong());
+            insert.setString(2, destination);
+            if (options.orderingKey().isPresent()) {
+                // A collision only makes one key wait for a refused row of another.
+                byte[] key = (destination + ' ' + options.orderingKey().get()).getBytes(UTF_8);
+                insert.setLong(3, UUID.nameUUIDFromBytes(key).getLeastSignificantBits());
+            } else {
+                insert.setNull(3, Types.BIGINT);
+            }
+            insert.setBytes(4, content);
+            insert.setLong(5, System.currentTimeMillis());
+            insert.executeUpdate();
+        }
+    }
+
+    /** Returns the random number that tells this table from others with the same cluster. The first relay chooses it. */
+    long identity() throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource);
+                Statement statement = connection.get().createStatement()) {
+            Long identity = firstLong(statement, SELECT_IDENTITY);
+            if (identity != null) {
+                return identity;
+            }
+            long chosen = new SecureRandom().nextLong();
+            try {
+                statement.executeUpdate("INSERT INTO ngrid_outbox_id (only_row, id) VALUES (1, " + chosen + ")");
+                return chosen;
+            } catch (SQLException e) {
+                Long ofAnotherRelay = firstLong(statement, SELECT_IDENTITY);
+                if (ofAnotherRelay == null) {
+                    throw e;
+                }
+                return ofAnotherRelay;
+            }
+        }
+    }
+
+    boolean hasRows() throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource);
+                Statement statement = connection.get().createStatement()) {
+            return firstLong(statement, "SELECT MIN(id) FROM ngrid_outbox") != null;
+        }
+    }
+
+    private static @Nullable Long firstLong(Statement statement, String query) throws SQLException {
+        try (ResultSet result = statement.executeQuery(query)) {
+            return result.next() ? result.getObject(1, Long.class) : null;
+        }
+    }
+
+    Totals totals() throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource);
+                Statement statement = connection.get().createStatement();
+                ResultSet result =
+                        statement.executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at) FROM ngrid_outbox")) {
+            result.next();
+            return new Totals(result.getLong(1), result.getLong(2), result.getLong(3));
+        }
+    }
+
+    void delete(SentBatch sent) throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource)) {
+            delete(connection.get(), sent);
+        }
+    }
+
+    private static void delete(Connection connection, SentBatch sent) throws SQLException {
+        if (!sent.ids().isEmpty()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.executeUpdate(
+                        "DELETE FROM ngrid_outbox WHERE id IN " + list(sent.ids()) + " AND token IN " + list(sent.tokens()));
+            }
+        }
+    }
+
+    /**
+     * Deletes the rows that have been sent, and then reads the next batch in the order of IDs. One statement chooses its rows, so the batch
+     * never lacks a row that was committed before one that it contains.
+     *
+     * @return null if the table has another identity, or if a row has been deleted meanwhile
+     */
+    @Nullable
+    List<Row> deleteAndSelect(SentBatch sent, Selection selection, long identity) throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource)) {
+            delete(connection.get(), sent);
+            List<Row> rows = select(connection.get(), selection, identity);
+            return rows == null ? null : withLargeContents(connection.get(), rows);
+        }
+    }
+
+    /** The content of a large row is empty. */
+    private static @Nullable List<Row> select(Connection connection, Selection selection, long identity)
+            throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement("SELECT o.id, o.token, o.destination, o.attempts,"
+                + " CASE WHEN OCTET_LENGTH(o.content) <= " + INLINE_BYTES + " THEN o.content END,"
+                + " OCTET_LENGTH(o.content), (" + SELECT_IDENTITY + ") FROM ngrid_outbox o WHERE "
+                + selection.condition() + " ORDER BY o.id LIMIT " + selection.limit())) {
+            for (int i = 0; i < selection.destinations().size(); i++) {
+                select.setString(i + 1, selection.destinations().get(i));
+            }
+            List<Row> rows = new ArrayList<>();
+            long bytes = 0;
+            try (ResultSet result = select.executeQuery()) {
+                while (result.next()) {
+                    bytes += result.getLong(6);
+                    if (result.getLong(7) != identity) {
+                        return null;
+                    } else if (bytes > MAX_BATCH_BYTES && !rows.isEmpty()) {
+                        break;
+                    }
+                    byte[] content = result.getBytes(5);
+                    rows.add(new Row(
+                            result.getLong(1),
+                            result.getLong(2),
+                            result.getString(3),
+                            result.getInt(4),
+                            content == null ? new byte[0] : content));
+                }
+            }
+            return rows;
+        }
+    }
+
+    private static @Nullable List<Row> withLargeContents(Connection connection, List<Row> rows) throws SQLException {
+        List<Long> large =
+                rows.stream().filter(row -> row.content().length == 0).map(Row::id).toList();
+        if (large.isEmpty()) {
+            return rows;
+        }
+        Map<Long, byte[]> byToken = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet result =
+                        statement.executeQuery("SELECT token, content FROM ngrid_outbox WHERE id IN " + list(large))) {
+            while (result.next()) {
+                byToken.put(result.getLong(1), result.getBytes(2));
+            }
+        }
+        List<Row> complete = new ArrayList<>(rows.size());
+        for (Row row : rows) {
+            byte[] content = row.content().length == 0 ? byToken.get(row.token()) : row.content();
+            if (content == null) {
+                return null;
+            }
+            complete.add(new Row(row.id(), row.token(), row.destination(), row.attempts(), content));
+        }
+        return complete;
+    }
+
+    /** Excludes a row and its ordering key from the batches, and schedules its retry. */
+    void markRefused(Row row, String reason, long retryMillis) throws SQLException {
+        update(row, reason, ", attempts = attempts + 1, retry_at = " + retryMillis);
+    }
+
+    /** Shows operators why a row waits. */
+    void describe(Row row, String reason) throws SQLException {
+        update(row, reason, "");
+    }
+
+    private void update(Row row, String reason, String assignments) throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource);
+                PreparedStatement update = connection
+                        .get()
+                        .prepareStatement(
+                                "UPDATE ngrid_outbox SET last_error = ?" + assignments + " WHERE id = ? AND token = ?")) {
+            // Any character set of the database can store ASCII.
+            String ascii = reason.replaceAll("[^ -~]", "?");
+            update.setString(1, ascii.substring(0, Math.min(ascii.length(), MAX_ERROR_LENGTH)));
+            update.setLong(2, row.id());
+            update.setLong(3, row.token());
+            update.executeUpdate();
+        }
+    }
+
+    private static String list(Collection<Long> numbers) {
+        return numbers.stream().map(String::valueOf).collect(joining(",", "(", ")"));
+    }
+}

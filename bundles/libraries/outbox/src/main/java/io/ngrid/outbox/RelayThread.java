@@ -1,0 +1,214 @@
+package io.ngrid.outbox;
+
+import io.ngrid.api.NGridException;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.Outboxes;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides when the {@link Relay} runs, and reports its state. It is never interrupted, because that closes the files of an embedded database. */
+final class RelayThread {
+    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+
+    /** Under load, this pause makes batches larger, so that the relay leaves the database to the application. */
+    private static final long BATCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final long MIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CLOSE_MILLIS = 5_000;
+
+    /** Counting a large backlog takes at most one part in so many of the time. */
+    private static final int TOTALS_INTERVAL_FACTOR = 20;
+
+    private final NGridNode node;
+    private final OutboxTable table;
+    private final Handover handover;
+    private final Relay relay;
+    private final Thread thread = new Thread(this::run, "ngrid-outbox");
+
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicBoolean commitExpected = new AtomicBoolean();
+    private volatile boolean closed;
+
+    private volatile OutboxTable.Totals totals = OutboxTable.Totals.EMPTY;
+    private volatile long blockedDestinations;
+    private volatile @Nullable Class<?> failureType;
+    private final Outboxes.Source source = this::status;
+
+    private long pollNanos = MIN_POLL_NANOS;
+    private long totalsDueNanos = System.nanoTime();
+
+    RelayThread(NGridNode node, OutboxTable table, PendingCreations creations) {
+        this.node = node;
+        this.table = table;
+        this.handover = new Handover(node, table, creations);
+        this.relay = new Relay(node, table, handover);
+    }
+
+    void start() {
+        thread.setDaemon(true);
+        thread.start();
+        Outboxes.add(source);
+    }
+
+    void wakeUp() {
+        signal(woken);
+    }
+
+    /** Makes the polls frequent for a while, because plain JDBC does not report a commit. */
+    void expectCommit() {
+        signal(commitExpected);
+    }
+
+    private void signal(AtomicBoolean flag) {
+        if (!flag.get() && flag.compareAndSet(false, true)) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    void close() {
+        closed = true;
+        Outboxes.remove(source);
+        LockSupport.unpark(thread);
+        try {
+            thread.join(CLOSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Outboxes.Status status() {
+        OutboxTable.Totals current = totals;
+        long age = current.rows() == 0 ? 0 : Math.max(0, System.currentTimeMillis() - current.oldestMillis());
+        return new Outboxes.Status(
+                handover.knownIdentity(), current.rows(), age, current.refused(), blockedDestinations, failureType != null);
+    }
+
+    private void run() {
+        Relay.Next next = Relay.Next.WHEN_NEEDED;
+        while (!closed) {
+            try {
+                next = pass(next);
+                recovered();
+                await(next);
+            } catch (SQLException | RuntimeException | Error e) { // the rows depend on this thread
+                failed(e);
+                next = Relay.Next.WHEN_NEEDED;
+                sleep(nextPollNanos());
+            }
+        }
+        finish();
+    }
+
+    private Relay.Next pass(Relay.Next previous) throws SQLException {
+        updateTotals();
+        boolean expectsRows = woken.getAndSet(false) || previous != Relay.Next.WHEN_NEEDED;
+        if (!expectsRows && relay.nextLane().isEmpty() && !table.hasRows()) {
+            return Relay.Next.WHEN_NEEDED;
+        }
+        if (!node.canServe()) { // a call would block, and the totals would become stale
+            throw new NoQuorumException(node.reason());
+        }
+        Relay.Next next = relay.pass();
+        blockedDestinations = relay.blockedDestinations();
+        return next;
+    }
+
+    private void updateTotals() throws SQLException {
+        long start = System.nanoTime();
+        if (start - totalsDueNanos >= 0) {
+            var unused = handover.identity();
+            totals = table.totals();
+            totalsDueNanos = start + Math.max(MAX_POLL_NANOS, TOTALS_INTERVAL_FACTOR * (System.nanoTime() - start));
+            if (totals.refused() > 0) {
+                relay.checkRetries();
+            }
+        }
+    }
+
+    private void await(Relay.Next next) {
+        switch (next) {
+            case AT_ONCE -> {}
+            case SOON -> sleep(BATCH_PAUSE_NANOS);
+            case WHEN_NEEDED -> awaitCommit();
+        }
+    }
+
+    private void awaitCommit() {
+        long now = System.nanoTime();
+        long untilLane = relay.nextLane().map(lane -> lane.dueNanos() - now).orElse(Long.MAX_VALUE);
+        long remaining = Math.min(nextPollNanos(), untilLane);
+        while (remaining > 0 && !closed && !woken.get()) {
+            if (commitExpected.getAndSet(false)) {
+                pollNanos = MIN_POLL_NANOS;
+                remaining = Math.min(remaining, MIN_POLL_NANOS);
+            }
+            remaining -= park(remaining);
+        }
+    }
+
+    private long nextPollNanos() {
+        long current = pollNanos;
+        pollNanos = Math.min(2 * current, MAX_POLL_NANOS);
+        return current;
+    }
+
+    private void sleep(long nanos) {
+        for (long remaining = nanos; remaining > 0 && !closed; ) {
+            remaining -= park(remaining);
+        }
+    }
+
+    /** Returns the time that has passed. */
+    private long park(long nanos) {
+        long start = System.nanoTime();
+        Thread.interrupted(); // otherwise parking would return at once
+        LockSupport.parkNanos(this, nanos);
+        return System.nanoTime() - start;
+    }
+
+    /** Without this pass, the rows of the last requests could wait until the application starts again. */
+    private void finish() {
+        try {
+            if (failureType == null && node.canServe() && table.hasRows()) {
+                var unused = relay.pass();
+                handover.deleteSent();
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOG.info("the outbox has closed, and keeps its rows for the next relay: {}", Printable.message(e.toString()));
+        }
+    }
+
+    private void failed(Throwable e) {
+        handover.reset();
+        Class<?> type = e instanceof SQLException ? SQLException.class : e.getClass();
+        if (type.equals(failureType) || closed) {
+            return;
+        }
+        failureType = type;
+        if (e instanceof SQLException) {
+            LOG.warn(
+                    "the outbox cannot use its tables, and keeps trying: {}. If they do not exist, create them with a"
+                            + " script in io/ngrid/outbox of ngrid-outbox.jar",
+                    Printable.message(e.toString()));
+        } else if (e instanceof NGridException) {
+            LOG.warn("the outbox cannot reach the cluster, and keeps its rows: {}", Printable.message(e.getMessage()));
+        } else {
+            LOG.error("the outbox has failed, and keeps trying", Printable.trace(e));
+        }
+    }
+
+    private void recovered() {
+        if (failureType != null) {
+            failureType = null;
+            LOG.info("the outbox works again");
+        }
+    }
+}

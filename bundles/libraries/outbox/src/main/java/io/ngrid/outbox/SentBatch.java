@@ -1,0 +1,27 @@
+package io.ngrid.outbox;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that the cluster has received last from a table. It stores them as pairs of 64-bit numbers: an ID and its token. */
+record SentBatch(List<Long> ids, List<Long> tokens) {
+    static final SentBatch NONE = new SentBatch(List.of(), List.of());
+
+    static byte[] encode(List<Row> rows) {
+        ByteBuffer out = ByteBuffer.allocate(rows.size() * 2 * Long.BYTES);
+        rows.forEach(row -> out.putLong(row.id()).putLong(row.token()));
+        return out.array();
+    }
+
+    static SentBatch decode(byte @Nullable [] stored) {
+        List<Long> ids = new ArrayList<>();
+        List<Long> tokens = new ArrayList<>();
+        for (ByteBuffer in = ByteBuffer.wrap(stored == null ? new byte[0] : stored); in.hasRemaining(); ) {
+            ids.add(in.getLong());
+            tokens.add(in.getLong());
+        }
+        return new SentBatch(ids, tokens);
+    }
+}

@@ -1,0 +1,164 @@
+package io.ngrid.spring;
+
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.outbox.Outbox;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.IllegalTransactionStateException;
+
+/**
+ * Offers and publishes elements if Spring's current transaction commits, under JDBC or JPA. It follows the rules of {@link Outbox}, and the
+ * elements follow the commit without waiting for a poll.
+ *
+ * <pre>{@code
+ * @Transactional
+ * public void place(Order order) {
+ *     orders.save(order);
+ *     outbox.offer(shipments, order.id());
+ * }
+ * }</pre>
+ *
+ * <p>The starter creates this bean if the application has {@code ngrid-outbox} and a primary {@code DataSource}. Thread-safe.
+ *
+ * @since 1.12
+ */
+public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
+    private interface Insert {
+        void run(Connection connection) throws SQLException;
+    }
+
+    private final NGridNode node;
+    private final DataSource dataSource;
+    private final JdbcTemplate jdbc;
+    private volatile Outbox outbox;
+    private volatile boolean running = true;
+    private final Runnable wakeUp = () -> outbox().wakeUp();
+
+    /**
+     * Starts an outbox. An application with several databases declares one such bean for each.
+     *
+     * @param node the node whose cluster receives the elements
+     * @param dataSource the data source of the application's transaction manager
+     */
+    public TransactionalOutbox(NGridNode node, DataSource dataSource) {
+        this.node = node;
+        this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource()) // as a transaction manager does
+                : dataSource;
+        this.jdbc = new JdbcTemplate(this.dataSource);
+        this.outbox = Outbox.start(node, this.dataSource);
+    }
+
+    /**
+     * Like {@link #offer(DistributedQueue, Object, OfferOptions)}, without options.
+     *
+     * @param queue the queue
+     * @param element the element
+     * @param <E> the type of the elements
+     */
+    public <E> void offer(DistributedQueue<E> queue, E element) {
+        offer(queue, element, OfferOptions.NONE);
+    }
+
+    /**
+     * Offers an element if the current transaction commits; see {@link Outbox#offer(Connection, DistributedQueue, Object, OfferOptions)}.
+     *
+     * @param queue the queue
+     * @param element the element
+     * @param options its options
+     * @param <E> the type of the elements
+     * @throws IllegalTransactionStateException unless a transaction that can write to this outbox's data source is in progress
+     * @throws org.springframework.dao.DataAccessException if the row cannot be inserted
+     */
+    public <E> void offer(DistributedQueue<E> queue, E element, OfferOptions options) {
+        inTransaction(connection -> outbox.offer(connection, queue, element, options));
+    }
+
+    /**
+     * Like {@link #publish(DistributedTopic, Object, OfferOptions)}, without options.
+     *
+     * @param topic the topic
+     * @param element the element
+     * @param <E> the type of the elements
+     */
+    public <E> void publish(DistributedTopic<E> topic, E element) {
+        publish(topic, element, OfferOptions.NONE);
+    }
+
+    /**
+     * Publishes an element if the current transaction commits, with the exceptions of {@link #offer(DistributedQueue, Object, OfferOptions)}.
+     *
+     * @param topic the topic
+     * @param element the element
+     * @param options its options
+     * @param <E> the type of the elements
+     */
+    public <E> void publish(DistributedTopic<E> topic, E element, OfferOptions options) {
+        inTransaction(connection -> outbox.publish(connection, topic, element, options));
+    }
+
+    private void inTransaction(Insert insert) {
+        TransactionWatch transaction = TransactionWatch.current(false);
+        if (transaction == null) {
+            throw new IllegalTransactionStateException("the outbox needs a transaction that is neither read-only nor"
+                    + " complete; call it from a @Transactional method of another bean, or offer to the queue directly");
+        }
+        if (!transaction.covers(dataSource)) {
+            throw new IllegalTransactionStateException("the current transaction does not include the data source of"
+                    + " this outbox; declare a TransactionalOutbox for the data source of its transaction manager");
+        }
+        jdbc.execute((ConnectionCallback<Boolean>) connection -> {
+            insert.run(connection);
+            return true;
+        });
+        transaction.runAfterCommit(wakeUp);
+    }
+
+    private Outbox outbox() {
+        return outbox;
+    }
+
+    /** Resumes the relay. Spring stops it in a test context that is not in use, which may share its database with others. */
+    @Override
+    public synchronized void start() {
+        if (!running) {
+            outbox = Outbox.start(node, dataSource);
+            running = true;
+        }
+    }
+
+    /** Stops the relay; see {@link Outbox#close}. */
+    @Override
+    public void stop() {
+        running = false;
+        outbox.close();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** The relay stops after the web server and the workers, whose last transactions can add rows. */
+    @Override
+    public int getPhase() {
+        return 0;
+    }
+
+    /** Stops the relay also if the context has failed to start. */
+    @Override
+    public void close() {
+        if (running) {
+            stop();
+        }
+    }
+}
