@@ -317,6 +317,15 @@ groups:
             {{ $labels.protocol }} gateway of {{ $labels.instance }} does not accept connections as configured.{{ end }}
           description: Its port may be busy, or its configuration invalid. ngrid:status on that node gives the reason.
 
+      - alert: NGridOutboxStalled
+        expr: ngrid_outbox_oldest_age_seconds > 300 or ngrid_outbox_problem == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Rows wait in the outbox of {{ $labels.instance }}.
+          description: The log of that instance and the column last_error of the table ngrid_outbox give the reason.
+
   # These alerts repeat the findings that no rule above covers. See docs/operate/findings.md.
   - name: ngrid-findings
     rules:

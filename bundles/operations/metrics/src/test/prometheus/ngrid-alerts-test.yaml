@@ -528,6 +528,25 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'ngrid_outbox_oldest_age_seconds{job="ngrid",instance="a"}', values: 0+60x40}
+      - {series: 'ngrid_outbox_oldest_age_seconds{job="ngrid",instance="b"}', values: 2x40}
+      - {series: 'ngrid_outbox_problem{job="ngrid",instance="b"}', values: 0x40}
+      - {series: 'ngrid_outbox_problem{job="ngrid",instance="c"}', values: 1x40}
+    alert_rule_test:
+      - alertname: NGridOutboxStalled
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: ngrid, instance: a, severity: warning}
+            exp_annotations:
+              summary: Rows wait in the outbox of a.
+              description: The log of that instance and the column last_error of the table ngrid_outbox give the reason.
+          - exp_labels: {job: ngrid, instance: c, severity: warning}
+            exp_annotations:
+              summary: Rows wait in the outbox of c.
+              description: The log of that instance and the column last_error of the table ngrid_outbox give the reason.
+
+  - interval: 1m
+    input_series:
       - {series: 'ngrid_gateway_problem{job="ngrid",instance="a",protocol="amqp"}', values: 1x40}
       - {series: 'ngrid_gateway_problem{job="ngrid",instance="b",protocol="amqp"}', values: 0x40}
       - {series: 'ngrid_gateway_problem{job="ngrid",instance="b",protocol="jms"}', values: 1x40}

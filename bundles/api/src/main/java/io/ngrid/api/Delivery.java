@@ -71,7 +71,8 @@ public interface Delivery<E> {
     DeliveryId id();
 
     /**
-     * Acknowledges that the element has been processed, which removes it from the queue.
+     * Acknowledges that the element has been processed, which removes it from the queue. While a Spring transaction of its
+     * listener is open, this method returns at once, and takes effect only if that transaction commits.
      *
      * @throws StaleDeliveryException if the delivery is no longer valid, for example because the element has been or
      *     will be redelivered
@@ -172,6 +173,7 @@ public interface Delivery<E> {
      * @return the result; if the operation was not applied, the result identifies the responsible part of
      *     {@code others} and the delivery remains valid
      * @throws StaleDeliveryException if the delivery is no longer valid; no part was applied
+     * @throws IllegalStateException while a Spring transaction of its listener is open; use {@link #addToAck} there
      */
     AtomicResult ackWith(AtomicPart... others);
 
@@ -183,7 +185,8 @@ public interface Delivery<E> {
      * order.addToAck(invoices.offering(invoice), totals.adding(customer, amount));
      * }</pre>
      *
-     * <p>The parts are discarded if the listener throws, is interrupted, or returns or rejects the element. If the step is not applied,
+     * <p>The parts are discarded if the listener throws, is interrupted, or returns or rejects the element, or if the Spring
+     * transaction in which it has added them is rolled back. If the step is not applied,
      * the element is redelivered without counting an attempt, except that it is acknowledged after
      * {@link AtomicResult.Status#DUPLICATE}. An exception of the step counts as if the listener had thrown it.
      *

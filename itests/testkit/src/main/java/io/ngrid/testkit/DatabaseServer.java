@@ -80,7 +80,9 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     private String url(String database) {
-        return "jdbc:" + product + "://127.0.0.1:" + port + "/" + database + "?user=" + USER;
+        // MariaDB's driver requires TLS by default, for which its server has no certificate.
+        return "jdbc:" + product + "://127.0.0.1:" + port + "/" + database + "?user=" + USER
+                + (product.equals("mariadb") ? "&sslMode=disable" : "");
     }
 
     /** Returns when the server accepts connections. After {@link #kill}, it recovers its data first. */

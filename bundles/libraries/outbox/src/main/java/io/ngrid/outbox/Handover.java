@@ -11,7 +11,6 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.Printable;
-import io.ngrid.api.StorageFullException;
 import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.api.Versioned;
 import io.ngrid.api.consumer.Outboxes;
@@ -156,10 +155,9 @@ final class Handover {
         } else if (e instanceof NoQuorumException
                 || e instanceof OutcomeUnknownException
                 || e instanceof OverloadedException
-                || e instanceof StorageFullException
                 || e instanceof NodeClosedException) {
             throw e;
-        } else {
+        } else { // includes full storage: a smaller batch needs no more map memory than the previous one
             cause = e instanceof IllegalArgumentException ? Cause.ROW : Cause.DESTINATION;
         }
         String reason = Printable.message(Objects.requireNonNullElseGet(e.getMessage(), e::toString));

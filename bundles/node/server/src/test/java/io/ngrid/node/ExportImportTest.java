@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,9 +111,9 @@ class ExportImportTest {
         return out.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
-    @Test
-    void theClaimsOfAmqpClientsStayInTheirCluster() {
-        String claims = "ngrid.amqp.claims";
+    @ParameterizedTest
+    @ValueSource(strings = {"ngrid.amqp.claims", "ngrid.outbox"})
+    void theStateOfRunningClientsStaysInItsCluster(String claims) {
         Path backup = directory.resolve("backup");
         try (NGridNode node = NGridNodes.start(config("first"))) {
             Map<String, String> connected = node.map(claims, Codecs.string(), Codecs.string());

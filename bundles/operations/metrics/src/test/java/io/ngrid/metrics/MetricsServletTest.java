@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
@@ -170,8 +171,12 @@ class MetricsServletTest {
         awaitSeries("ngrid_schedule_last_run_timestamp_seconds{schedule=\"leap\"} 0.0");
         management.addGateway(new FakeGateway(), "");
         management.monitoring().statusNow();
-        List<String> exported =
-                new ArrayList<>(find("# TYPE (\\w+)", get("/metrics").text()));
+        Outboxes.Source outbox = () -> new Outboxes.Status(1L, 7, 1_500, 2, 3, false);
+        Outboxes.add(outbox);
+        String scraped = get("/metrics").text();
+        Outboxes.remove(outbox);
+        assertThat(scraped).contains("ngrid_outbox_rows 7.0", "ngrid_outbox_oldest_age_seconds 1.5");
+        List<String> exported = new ArrayList<>(find("# TYPE (\\w+)", scraped));
         // These need a finding, peers, TLS or a large queue.
         exported.addAll(List.of(
                 "ngrid_findings",

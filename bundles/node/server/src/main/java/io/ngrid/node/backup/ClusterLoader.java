@@ -4,6 +4,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeclarationAction;
@@ -249,6 +250,11 @@ final class ClusterLoader implements ContentSink {
             throw new IllegalArgumentException(
                     "map " + GatewayNode.CLAIMS
                             + " records the connected clients, so loading it could give one client ID to two: load it into another name");
+        }
+        if (next.settings().name().equals(Outboxes.MAP)) {
+            throw new IllegalArgumentException(
+                    "map " + Outboxes.MAP
+                            + " records the rows that each outbox has sent last, so loading it could repeat them: load it into another name");
         }
         begin("map " + next.settings().name(), next.entries());
         name = next.settings().name();

@@ -3,6 +3,7 @@ package io.ngrid.node.backup;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.map.MapState;
@@ -73,7 +74,7 @@ record SavedSelection(GridState state, Selection selection) {
     }
 
     private boolean isInternal(String map) {
-        return map.equals(GatewayNode.CLAIMS) || ScheduleMap.isInternal(map, state.level());
+        return map.equals(GatewayNode.CLAIMS) || map.equals(Outboxes.MAP) || ScheduleMap.isInternal(map, state.level());
     }
 
     private boolean isTopicSelected(QueueState subscription) {

@@ -1,0 +1,191 @@
+package io.ngrid.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.api.consumer.TraceHook;
+import io.ngrid.api.consumer.Tracing;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.TestCluster;
+import io.ngrid.testlog.LogCapture;
+import java.util.function.Supplier;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The contract on H2, and the behaviour that does not depend on the database. */
+class H2OutboxTest extends OutboxContract {
+    @Override
+    Database createDatabase() {
+        return new Database("jdbc:h2:mem:" + UUID.randomUUID(), "h2.sql");
+    }
+
+    @Test
+    void anIdleOutboxWritesNothingToTheLog() throws Exception {
+        AtomicInteger queries = new AtomicInteger();
+        Outbox outbox = start(node, Interception.of(database.pool, (method, call) -> {
+            queries.incrementAndGet();
+            return call.call();
+        }));
+        offerAll(outbox, jobs, List.of("a"));
+        awaitRows(0);
+        var probe = grid.map("probe", Codecs.string(), Codecs.string());
+        probe.put("a", "");
+        probe.put("b", "");
+
+        int before = queries.get();
+        await().until(() -> {
+            outbox.wakeUp();
+            return queries.get() > before + 20;
+        });
+        probe.put("c", "");
+        long b = probe.getVersioned("b").version();
+        assertThat(probe.getVersioned("c").version() - b)
+                .isEqualTo(b - probe.getVersioned("a").version());
+    }
+
+    @Test
+    void aCommitNeedsNoQuorumEvenForANewQueueOrTopic(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, 2, NGridNodes::start)) {
+            NGridNode alone = cluster.start(1);
+            Outbox outbox = start(alone, database.pool);
+            DistributedQueue<String> fresh = alone.queue("fresh", Codecs.string());
+            database.commit(connection -> {
+                outbox.offer(connection, fresh, "a");
+                outbox.publish(connection, alone.topic("news", Codecs.string()), "b");
+            });
+            await().until(() -> status().failing() && status().rows() == 2);
+
+            cluster.start(2);
+            awaitRows(0);
+            assertThat(content(fresh)).containsExactly("a");
+            outbox.close();
+        }
+    }
+
+    @Test
+    void missingTablesAreReportedOnceAndCanBeCreatedLater() throws Exception {
+        try (Database empty = createDatabase();
+                LogCapture log = LogCapture.start()) {
+            Outbox outbox = start(node, empty.pool);
+            await().until(() -> status().failing());
+            empty.createTables();
+            empty.commit(connection -> outbox.offer(connection, jobs, "a"));
+
+            await().until(() -> jobs.size() == 1 && !status().failing());
+            assertThat(log.linesWith("cannot use its tables")).singleElement().asString().contains("io/ngrid/outbox");
+            outbox.close();
+        }
+    }
+
+    @Test
+    void twoDatabasesShareACluster() throws Exception {
+        try (Database second = createDatabase()) {
+            second.createTables();
+            Outbox one = start();
+            Outbox two = start(node, second.pool);
+            for (String number : numbers(20)) {
+                database.commit(connection -> one.offer(connection, jobs, number));
+                second.commit(connection -> two.offer(connection, jobs, number));
+            }
+
+            await().until(() -> database.rows() + second.rows() == 0);
+            assertThat(jobs).hasSize(40);
+            var unused = start();
+            await().until(() -> Outboxes.statuses().size() == 2);
+            two.close();
+        }
+    }
+
+    @Test
+    void theRelaySurvivesTheLossOfItsOwnRecords() throws Exception {
+        Outbox outbox = start();
+        offerAll(outbox, jobs, List.of("a"));
+        awaitRows(0);
+        node.deleteMap(Outboxes.MAP, true);
+        offerAll(outbox, jobs, List.of("b"));
+        awaitRows(0);
+        database.execute("DELETE FROM ngrid_outbox_id");
+        offerAll(outbox, jobs, List.of("c"));
+        awaitRows(0);
+
+        assertThat(content(jobs)).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aPublicationThatFitsNoSubscriptionDelaysOnlyItsKey() throws Exception {
+        Outbox outbox = start();
+        DistributedTopic<String> topic = grid.topic("news", Codecs.string());
+        DistributedQueue<String> small = topic.subscribe("small", HeaderFilter.ALL);
+        QueueSettings settings = node.queueSettings(small.name()).orElseThrow();
+        DeliverySettings limited = settings.deliveries().withCapacityBytes(10_000L);
+        node.changeQueue(settings.with(limited));
+        database.commit(connection -> {
+            outbox.publish(connection, topic, "x".repeat(20_000));
+            outbox.publish(connection, topic, "small");
+        });
+
+        awaitRows(1);
+        assertThat(content(small)).containsExactly("small");
+    }
+
+    @Test
+    void closingSendsTheLastRowsAndEndsTheThread() throws Exception {
+        Outbox outbox = start();
+        offerAll(outbox, jobs, List.of("a"));
+        outbox.close();
+
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("ngrid-outbox")));
+        assertThat(content(jobs)).containsExactly("a");
+        assertThat(database.rows()).isZero();
+        assertThat(Outboxes.statuses()).isEmpty();
+    }
+
+    @Test
+    void anElementContinuesTheTraceOfItsCall() throws Exception {
+        TraceHook hook = stub(TraceHook.class, "send", () -> {
+            Map<String, String> headers =
+                    Map.of("traceparent", Thread.currentThread().getName());
+            return stub(TraceHook.Span.class, "headers", () -> headers);
+        });
+        Runnable uninstall = Tracing.install(hook);
+        try {
+            Outbox outbox = start();
+            database.commit(connection -> {
+                outbox.offer(connection, jobs, "a");
+                outbox.offer(connection, jobs, "b", OfferOptions.NONE.withHeader("traceparent", "own"));
+            });
+            awaitRows(0);
+        } finally {
+            uninstall.run();
+        }
+
+        for (String expected : List.of(Thread.currentThread().getName(), "own")) {
+            assertThat(jobs.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow()
+                            .headers())
+                    .isEqualTo(Map.of("traceparent", expected));
+        }
+    }
+
+    private static <T> T stub(Class<T> type, String name, Supplier<Object> result) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> method.getName().equals(name) ? result.get() : null));
+    }
+}

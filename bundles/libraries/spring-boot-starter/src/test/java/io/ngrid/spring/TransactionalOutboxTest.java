@@ -1,0 +1,164 @@
+package io.ngrid.spring;
+
+import static io.ngrid.spring.Applications.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.NGridNode;
+import io.ngrid.metrics.Exposition;
+import io.ngrid.spring.DatabaseApplication.Sale;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+class TransactionalOutboxTest {
+    private ConfigurableApplicationContext context;
+    private TransactionalOutbox outbox;
+    private TransactionTemplate transactions;
+    private JdbcTemplate jdbc;
+    private DistributedQueue<String> jobs;
+
+    private void run(String properties, Class<?>... sources) {
+        context = DatabaseApplication.run(properties, sources);
+        outbox = context.getBean(TransactionalOutbox.class);
+        transactions = context.getBean(TransactionTemplate.class);
+        jdbc = context.getBean(JdbcTemplate.class);
+        jobs = context.getBean(NGridNode.class).queue("jobs", Codecs.string());
+    }
+
+    @AfterEach
+    void close() {
+        if (context != null) {
+            context.close();
+        }
+    }
+
+    private void awaitEmptyTable() {
+        await().until(() -> jdbc.queryForList("SELECT id FROM ngrid_outbox").isEmpty());
+    }
+
+    @Test
+    void joinsAJdbcTransaction() throws Exception {
+        run("spring.main.lazy-initialization=true");
+        var topic = context.getBean(NGridNode.class).topic("news", Codecs.string());
+        DistributedQueue<String> subscription = topic.subscribe("all", HeaderFilter.ALL);
+        transactions.executeWithoutResult(status -> {
+            outbox.offer(jobs, "rolled back");
+            status.setRollbackOnly();
+        });
+        transactions.executeWithoutResult(status -> {
+            outbox.offer(jobs, "committed");
+            outbox.publish(topic, "published");
+        });
+
+        awaitEmptyTable();
+        assertThat(jobs).containsExactly("committed");
+        assertThat(subscription).containsExactly("published");
+        ByteArrayOutputStream metrics = new ByteArrayOutputStream();
+        Exposition.write(null, metrics);
+        assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("\nngrid_outbox_rows ", "\nngrid_outbox_problem 0");
+    }
+
+    @Test
+    void joinsAJpaTransactionThatFailsAtItsCommit() {
+        run("", DatabaseApplication.Jpa.class);
+        EntityManager entities =
+                SharedEntityManagerCreator.createSharedEntityManager(context.getBean(EntityManagerFactory.class));
+        assertThatThrownBy(() -> transactions.executeWithoutResult(status -> {
+                    entities.persist(Sale.of("too long"));
+                    outbox.offer(jobs, "too long");
+                }))
+                .hasStackTraceContaining("Value too long");
+        transactions.executeWithoutResult(status -> {
+            entities.persist(Sale.of("fits"));
+            outbox.offer(jobs, "fits");
+        });
+
+        awaitEmptyTable();
+        assertThat(jobs).containsExactly("fits");
+    }
+
+    @Test
+    void refusesACallThatNoTransactionWouldCommit() {
+        // With this setting, the pool would silently roll such a row back.
+        run("spring.datasource.hikari.auto-commit=false");
+        assertRefused("needs a transaction");
+
+        TransactionTemplate readOnly = new TransactionTemplate(transactions.getTransactionManager());
+        readOnly.setReadOnly(true);
+        readOnly.executeWithoutResult(status -> assertRefused("needs a transaction"));
+
+        transactions.executeWithoutResult(
+                status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        assertRefused("needs a transaction");
+                    }
+                }));
+
+        new TransactionTemplate(new DataSourceTransactionManager(database("other"))).executeWithoutResult(status -> {
+            assertRefused("does not include the data source");
+            jdbc.execute("SELECT 1"); // binds a connection, which this transaction does not commit
+            assertRefused("does not include the data source");
+        });
+    }
+
+    private void assertRefused(String message) {
+        assertThatThrownBy(() -> outbox.offer(jobs, "a"))
+                .isInstanceOf(IllegalTransactionStateException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void aPausedContextKeepsItsRowsUntilItStarts() {
+        run("");
+        context.stop();
+        transactions.executeWithoutResult(status -> outbox.offer(jobs, "a"));
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().equals("ngrid-outbox"));
+
+        context.start();
+        awaitEmptyTable();
+        assertThat(jobs).containsExactly("a");
+    }
+
+    static class Routing {
+        @Bean
+        DataSource dataSource() {
+            IsolationLevelDataSourceRouter router = new IsolationLevelDataSourceRouter();
+            router.setTargetDataSources(Map.of());
+            router.setDefaultTargetDataSource(database("default"));
+            return router;
+        }
+    }
+
+    @Test
+    void refusesADataSourceWithSeveralDatabases() {
+        assertThatThrownBy(() -> run("", Routing.class)).rootCause().hasMessageContaining("routes between databases");
+    }
+
+    private static DataSource database(String name) {
+        JdbcDataSource source = new JdbcDataSource();
+        source.setURL("jdbc:h2:mem:" + name);
+        return source;
+    }
+}
