@@ -54,6 +54,7 @@ public final class ConfigFile {
     private final Set<String> known = new LinkedHashSet<>();
     private final @Nullable RawConfigFile rawFile;
     private final String source;
+    private final boolean verbatim;
 
     /**
      * Wraps a configuration. It reads the file, and waits up to 2 s for one that is being written.
@@ -61,6 +62,11 @@ public final class ConfigFile {
      * @param configuration the properties, including those that the container adds
      */
     public ConfigFile(Map<String, ?> configuration) {
+        this(configuration, false);
+    }
+
+    private ConfigFile(Map<String, ?> configuration, boolean verbatim) {
+        this.verbatim = verbatim;
         configuration.forEach((name, value) -> {
             String key = repaired(name).replace(BYTE_ORDER_MARK, "");
             boolean comment = !key.equals(repaired(name)) && key.matches("([#!].*)?");
@@ -76,6 +82,16 @@ public final class ConfigFile {
         Object pid = configuration.get("service.pid");
         source = path != null ? path.toString() : pid != null ? pid.toString() : "";
         rawFile = path != null && source.endsWith(".cfg") && !otherKeys().isEmpty() ? RawConfigFile.read(path) : null;
+    }
+
+    /**
+     * Wraps values from a source that resolves its own escapes and variables. A line break or a dollar sign is no damage there.
+     *
+     * @param values the keys and values
+     * @return the configuration
+     */
+    public static ConfigFile verbatim(Map<String, ?> values) {
+        return new ConfigFile(values, true);
     }
 
     /**
@@ -198,7 +214,7 @@ public final class ConfigFile {
         }
         String text = Value.unquoted(repaired(value).trim());
         String loss = rawFile == null ? null : rawFile.loss(key, value);
-        if (loss == null) {
+        if (loss == null && !verbatim) {
             loss = RawConfigFile.unreadable(text);
         }
         if (loss != null) {

@@ -157,8 +157,8 @@ final class RawConfigFile {
 
     /** Checks a value from any source for control characters and unresolved variables. Returns the error, or null. */
     static @Nullable String unreadable(String value) {
-        // Tabs and line breaks may lay out a list, or precede a comment.
-        if (value.replaceAll("\\s*[,;#]\\s*", "").chars().anyMatch(Character::isISOControl)) {
+        // Tabs and line breaks may lay out a list, or precede a comment. Only the first space of a run starts a scan.
+        if (value.replaceAll("(?:(?<!\\s)\\s++)?[,;#]\\s*+", "").chars().anyMatch(Character::isISOControl)) {
             return Printable.value(value) + " is not allowed: it contains unprintable characters; "
                     + (value.chars().anyMatch(c -> "\t\n\r\f\b".indexOf(c) >= 0)
                             ? "if they come from single backslashes, write / or \\\\ instead"

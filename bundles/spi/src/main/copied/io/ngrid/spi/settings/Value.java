@@ -160,7 +160,10 @@ public record Value<T>(String allowed, Function<String, T> reader) {
         Value<Long> size = size(min, Long.MAX_VALUE);
         return new Value<>(
                 sizes("bytes per second", min, Long.MAX_VALUE),
-                text -> text.equals("0") ? 0L : size.reader().apply(text.replaceFirst("(?i)\\s*/\\s*s$", "")));
+                text -> text.equals("0")
+                        ? 0L
+                        : size.reader()
+                                .apply(text.replaceFirst("(?i)/\\s*+s$", "").trim()));
     }
 
     /**

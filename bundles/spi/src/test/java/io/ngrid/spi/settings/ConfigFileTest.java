@@ -50,6 +50,17 @@ class ConfigFileTest {
         return new ConfigFile(properties);
     }
 
+    /** A pattern that scans the rest of the run from each space would need hours. */
+    @Test
+    void aLongRunOfSpacesIsReadInOnePass() {
+        String text = "1" + " ".repeat(3_000_000) + "x";
+
+        assertThat(with("k", text).read("k", TEXT)).hasSameSizeAs(text);
+        assertThatThrownBy(() -> with("k", text).readWithoutComment("k", Value.rate(1)))
+                .isInstanceOf(ConfigurationException.class);
+        assertThat(with("k", "a, ,\n b\t;c").read("k", LIST)).containsExactly("a", "b", "c");
+    }
+
     @Test
     void freeTextLosesOnlyHalfOfItsBackslashes() throws IOException {
         assertThat(file("k = C:\\\\\\\\temp\\\\{x}", "k", "C:\\temp{x}").readAsTyped("k", TEXT))
