@@ -134,9 +134,9 @@ final class Incarnation {
             GridState state = sync();
             for (long left = nanos; left > 0; ) {
                 if (drains) {
-                    state = handleExpiring(state, left, timeout, betweenSteps);
+                    state = handleUrgent(state, left, timeout, betweenSteps);
                 }
-                long untilStop = Math.min(nanosUntil(due), drains ? nanosToGrantOfExpiring(state, left) : left);
+                long untilStop = Math.min(nanosUntil(due), drains ? nanosToNextGrant(state, left) : left);
                 left -= step(state, Math.min(left, untilStop), drains);
                 due = scheduler().runDue();
                 state = sync();
@@ -195,14 +195,14 @@ final class Incarnation {
         return step;
     }
 
-    /** Lets the workers empty the queues in which a ready element could expire in the rest of the advance. */
-    private GridState handleExpiring(GridState before, long left, Duration timeout, Runnable check) {
+    /** Lets the workers receive what would be lost in the rest of the advance: the grants of a rate, and elements that could expire. */
+    private GridState handleUrgent(GridState before, long left, Duration timeout, Runnable check) {
         Map<String, Long> receipts = new HashMap<>();
         for (String name : internals.workers().queues()) {
             QueueState queue = before.queue(name);
             if (queue != null
                     && DeliveryLimits.receivable(queue, before.time()) > 0
-                    && expiresBy(queue, before.time() + left)) {
+                    && (DeliveryLimits.rate(queue) != null || expiresBy(queue, before.time() + left))) {
                 receipts.put(name, queue.totals().receipts());
             }
         }
@@ -214,7 +214,7 @@ final class Incarnation {
         while (!receipts.isEmpty()) {
             if (Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) > 0) {
                 throw new AssertionError("elements of " + receipts.keySet()
-                        + " would expire in this advance, and the workers have not" + " handled them in "
+                        + " would expire in this advance, or miss their turn in a delivery.rate, and the workers have not handled them in "
                         + timeout.toMillis() + " ms of real time; close the workers first, or call setRunTimeout");
             }
             check.run();
@@ -227,12 +227,12 @@ final class Incarnation {
         return sync();
     }
 
-    /** The time until a rate lets a worker receive from a queue in which a ready element could expire; at most the rest of the advance. */
-    private long nanosToGrantOfExpiring(GridState state, long left) {
+    /** The time until a rate lets a worker receive a ready element; at most the rest of the advance. */
+    private long nanosToNextGrant(GridState state, long left) {
         long earliest = left;
         for (String name : internals.workers().queues()) {
             QueueState queue = state.queue(name);
-            if (queue != null && queue.available() > 0 && expiresBy(queue, state.time() + left)) {
+            if (queue != null && queue.available() > 0) {
                 long nanos = DeliveryLimits.nextGrant(queue, state.time()) - state.time();
                 earliest = nanos > 0 ? Math.min(earliest, nanos) : earliest;
             }

@@ -226,7 +226,8 @@ public final class TestNode implements AutoCloseable {
      * Advances the cluster's time, and returns when every delay, TTL and lease that has ended has taken effect. Each occurrence of a schedule is offered at its due time.
      *
      * <p>Running workers first get their {@code shutdownGrace} to finish their current elements, and handle no others
-     * until this method returns, except in a queue whose elements would expire meanwhile. Locks, singletons, held entries, temporary queues and the
+     * until this method returns, except in a queue that has a {@code delivery.rate}, or whose elements would expire meanwhile.
+     * Locks, singletons, held entries, temporary queues and the
      * messages that JMS clients hold stay with their owners. This method does not wait for JMS clients. The lease of a delivery
      * is not renewed if the test holds it, or if a listener calls this method.
      *

@@ -363,6 +363,23 @@ class LimitedQueueTest {
         assertThat(seen).isEqualTo(numbers(4));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "auto"})
+    void aRunningWorkerReceivesWhatTheRateGrantsDuringAnAdvance(String prefetch) {
+        QueueConsumer worker = queue(RATE, "1/1m", 10).consume(prefetching(prefetch), seen::add);
+        try {
+            await().until(() -> seen.size() == 1);
+
+            grid.advance(Duration.ofSeconds(210));
+            assertThat(seen).isEqualTo(numbers(4));
+
+            grid.advance(HOUR);
+            assertThat(seen).isEqualTo(numbers(10));
+        } finally {
+            worker.close();
+        }
+    }
+
     @Test
     void aScanWaitsForTheGrant() throws Exception {
         DistributedQueue<String> queue = queue(RATE, "1/1m", 3);
