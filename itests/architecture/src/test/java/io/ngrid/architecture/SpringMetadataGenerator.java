@@ -23,8 +23,22 @@ record SpringMetadataGenerator(GeneratedFiles files) {
             new Group("topic", "NAME", "The topics, by name.", SettingsGenerator.keys(Settings.TOPIC)),
             new Group("map", "NAME", "The maps, by name.", SettingsGenerator.keys(Settings.MAP)),
             new Group("schedule", "NAME", "The schedules, by name.", ScheduleFile.KEYS),
-            new Group("worker", "BEAN", "The workers, by the name of their listener bean.", ListenerSettings.keys()),
-            new Group("singleton", "BEAN", "The singletons, by the name of their bean.", SingletonSettings.KEYS));
+            new Group(
+                    "worker",
+                    "BEAN",
+                    "The workers, by the name of their listener bean.",
+                    switchable(ListenerSettings.keys())),
+            new Group(
+                    "singleton",
+                    "BEAN",
+                    "The singletons, by the name of their bean.",
+                    switchable(SingletonSettings.KEYS)));
+
+    private static List<ConfigKey<?>> switchable(List<ConfigKey<?>> keys) {
+        List<ConfigKey<?>> all = new ArrayList<>(keys);
+        all.add(ConfigKey.readSeparately("enabled").byDefault(true).described("Whether it runs in this instance."));
+        return all;
+    }
 
     void generate() {
         List<String> properties = new ArrayList<>();
@@ -43,6 +57,7 @@ record SpringMetadataGenerator(GeneratedFiles files) {
                                         .collect(joining(", "))));
             }
         });
+        properties.add(property("enabled", "java.lang.Boolean", "Whether the starter is active.", "true"));
         properties.add(property(
                 "test-node", "java.lang.Boolean", "Whether to use the in-memory node of ngrid-testing.", "false"));
         for (Group group : GROUPS) {

@@ -21,9 +21,12 @@ import io.ngrid.spi.settings.SettingsTable.CodecKeys;
 import io.ngrid.spi.settings.Topics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
 
 /**
  * A queue, topic or map that the properties declare.
@@ -31,6 +34,9 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * @param <S> the type of its settings
  */
 record Declaration<S>(Section section, SettingsTable<S> table, S settings, ConfigurableListableBeanFactory beans) {
+    private static final Map<String, Class<?>> FIXED_CONTENT =
+            Map.of("string", String.class, "bytes", byte[].class, "ngrid.amqp", AmqpMessage.class);
+
     /** Returns the topics first, because their subscriptions need them. */
     static List<Declaration<?>> all(GridProperties properties, ConfigurableListableBeanFactory beans) {
         List<Declaration<?>> all = new ArrayList<>();
@@ -82,16 +88,53 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
         return "ngrid." + table.kind() + "." + name();
     }
 
-    /**
-     * The interface of the handle. It has no type arguments, because Spring would prefer a bean with matching ones to the bean with the
-     * requested name, and the codec {@code kryo} does not determine them.
-     */
-    Class<?> type() {
+    /** The interface of the handle. */
+    Class<?> kind() {
         return switch (section.group()) {
             case QUEUE -> DistributedQueue.class;
             case TOPIC -> DistributedTopic.class;
             default -> DistributedMap.class;
         };
+    }
+
+    /** The interface with its type arguments. */
+    ResolvableType type() {
+        return ResolvableType.forClassWithGenerics(
+                kind(),
+                IntStream.range(0, table.codecs().size())
+                        .mapToObj(this::content)
+                        .toArray(ResolvableType[]::new));
+    }
+
+    /** The type that a codec encodes, as far as it is known before any bean exists. */
+    private ResolvableType content(int index) {
+        CodecKeys<S> keys = table.codecs().get(index);
+        String codec = keys.codec(settings);
+        if (FIXED_CONTENT.containsKey(codec)) {
+            return ResolvableType.forClass(FIXED_CONTENT.get(codec));
+        }
+        if (beans.containsBeanDefinition(codec) && beans.isTypeMatch(codec, Codec.class)) {
+            ResolvableType ofBean =
+                    beans.getMergedBeanDefinition(codec).getResolvableType().as(Codec.class);
+            if (ofBean.hasGenerics() && !ofBean.hasUnresolvableGenerics()) {
+                return ofBean.getGeneric();
+            }
+        }
+        return ResolvableType.forClass(classes(keys).stream().findFirst().orElse(Object.class));
+    }
+
+    /** Whether a variable of a type can hold the handle. The first class of kryo or of a codec bean may be only a part of an element. */
+    boolean fits(ResolvableType variable) {
+        ResolvableType offered = type().as(variable.toClass());
+        boolean certain = table.codecs().stream()
+                .allMatch(keys ->
+                        !keys.takesClasses(settings) || keys.codec(settings).equals("json"));
+        return !certain
+                || IntStream.range(0, offered.getGenerics().length).allMatch(index -> {
+                    Class<?> own = offered.getGeneric(index).toClass();
+                    Class<?> wanted = variable.getGeneric(index).toClass();
+                    return wanted.isAssignableFrom(own) || own.isAssignableFrom(wanted);
+                });
     }
 
     /** Returns a handle without waiting for the cluster. */

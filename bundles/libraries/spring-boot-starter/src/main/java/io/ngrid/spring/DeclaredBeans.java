@@ -2,18 +2,23 @@ package io.ngrid.spring;
 
 import io.ngrid.api.NGridNode;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
 
 /** Registers a bean for each declared queue, topic and map. */
 final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
     private final GridProperties properties;
+    private final Map<Declaration<?>, Object> handles = new ConcurrentHashMap<>();
     private List<Declaration<?>> declarations = List.of();
 
     DeclaredBeans(GridProperties properties) {
@@ -33,18 +38,36 @@ final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
         ConfigurableListableBeanFactory beans = (ConfigurableListableBeanFactory) registry;
         declarations = Declaration.all(properties, beans);
         for (Declaration<?> declared : declarations) {
+            ResolvableType type = declared.type();
             RootBeanDefinition definition = new RootBeanDefinition(Handle.class);
-            definition.setInstanceSupplier(() -> new Handle(declared.open(beans.getBean(NGridNode.class)), declared));
-            definition.setTargetType(ResolvableType.forClassWithGenerics(FactoryBean.class, declared.type()));
-            definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, declared.type());
+            definition.setInstanceSupplier(() -> new Handle(handle(declared), type.toClass()));
+            definition.setTargetType(ResolvableType.forClassWithGenerics(FactoryBean.class, type));
+            definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, type);
+            // This class also runs after an ahead-of-time build, and then sees the properties of that start.
+            definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
             definition.addQualifier(new AutowireCandidateQualifier(Qualifier.class, declared.name()));
-            definition.setLazyInit(false); // so that a wrong codec fails the start
-            registry.registerBeanDefinition(declared.beanName(), definition);
-            // The alias lets the name of a parameter select the bean. Another bean, or a map, may have a queue's name.
-            if (!registry.isBeanNameInUse(declared.name())) {
-                registry.registerAlias(declared.beanName(), declared.name());
-            }
+            // Spring's mocks find no alias, so the plain name is preferred. Another bean, or a map, may have it.
+            String name = registry.isBeanNameInUse(declared.name()) ? declared.beanName() : declared.name();
+            registry.registerBeanDefinition(name, definition);
+            registry.registerAlias(name, declared.beanName());
         }
+    }
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        if (!declarations.isEmpty() && beans instanceof DefaultListableBeanFactory factory) {
+            factory.setAutowireCandidateResolver(new SelectionByName(factory, declarations));
+        }
+    }
+
+    /** Opens the object once, and returns it even if a test has replaced its bean with a mock. */
+    Object handle(Declaration<?> declared) {
+        Object handle = handles.get(declared);
+        if (handle == null) { // not computeIfAbsent, because the bean of a codec may inject another handle
+            handle = declared.open(declared.beans().getBean(NGridNode.class));
+            handles.put(declared, handle);
+        }
+        return handle;
     }
 
     /**
@@ -55,9 +78,9 @@ final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
         private final Object handle;
         private final Class<?> type;
 
-        Handle(Object handle, Declaration<?> declared) {
+        Handle(Object handle, Class<?> type) {
             this.handle = handle;
-            this.type = declared.type();
+            this.type = type;
         }
 
         @Override

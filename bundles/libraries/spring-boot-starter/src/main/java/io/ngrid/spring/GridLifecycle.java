@@ -113,9 +113,10 @@ final class GridLifecycle
     }
 
     private void startJobs(Steps current) {
-        jobs.forEach(
+        List<Jobs.Job> enabled = jobs.stream().filter(Jobs.Job::isEnabled).toList();
+        enabled.forEach(
                 job -> current.add(job.section(), () -> stops.add(job.start().apply(current))));
-        if (!jobs.isEmpty()) {
+        if (!enabled.isEmpty()) {
             // All other threads of NGrid are daemons, so an application without a web server would end here.
             Semaphore stopped = new Semaphore(0);
             Thread keepAlive = Threads.daemon("ngrid-spring-keep-alive", stopped::acquireUninterruptibly);

@@ -5,184 +5,161 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.origin.OriginLookup;
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Sorts the properties {@code ngrid.*} into sections. Spring Boot's binder cannot do this, because it needs a class with a second list of the
- * keys, and cannot bind both {@code capacity} and {@code capacity.bytes}.
+ * Sorts the properties {@code ngrid.*} into sections, and lets Spring Boot's binder read each key. It cannot bind them to a class, because
+ * {@code capacity} is both a key and the parent of {@code capacity.bytes}.
  */
 final class GridProperties {
-    /** The manual's JMS applications read these themselves. */
-    private static final Set<String> OF_JMS_CLIENTS = Set.of("nodes", "user", "password");
-
-    private static final Pattern NAME = Pattern.compile("(?i)ngrid[._](.+?)(\\[\\d+])?");
     private static final Pattern DECLARATION = Pattern.compile("(\\w+)(?:\\.([^.\\[]+)|\\.?\\[([^]]+)])\\.(.+)");
 
-    private final ConfigurableEnvironment environment;
-    private final Section node = new Section(Group.NODE, "");
-    private final Map<String, Section> declarations = new LinkedHashMap<>();
+    private record Target(Section section, String key) {
+        String name() {
+            return section.property(key);
+        }
+    }
+
+    private final Environment environment;
+    private final List<Section> sections = new ArrayList<>(List.of(new Section(Group.NODE, "")));
     private final List<String> errors = new ArrayList<>();
-    private final List<String> ignored = new ArrayList<>();
-    private boolean empty = true;
+    private final List<Property> unknown = new ArrayList<>();
 
     GridProperties(Environment environment) {
-        this.environment = (ConfigurableEnvironment) environment;
-        List<EnumerablePropertySource<?>> sources = this.environment.getPropertySources().stream()
-                .filter(EnumerablePropertySource.class::isInstance)
-                .<EnumerablePropertySource<?>>map(EnumerablePropertySource.class::cast)
-                .toList();
+        this.environment = environment;
+        List<ConfigurationPropertySource> sources = new ArrayList<>();
+        ConfigurationPropertySources.get(environment).forEach(sources::add);
         // A variable has lost the spelling of its label, so the other sources must create their sections first.
-        sources.stream().filter(source -> !isVariables(source)).forEach(source -> read(source, false));
-        List<Section> declared = List.copyOf(declarations.values());
-        sources.forEach(source -> read(source, true));
-        declarations.values().removeIf(section -> !declared.contains(section) && ignoreIfIncomplete(section));
+        sources.stream()
+                .flatMap(Property::in)
+                .sorted(Comparator.comparing(Property::variable))
+                .forEach(this::declare);
+        sources.forEach(this::read);
+        unknown.stream()
+                .filter(this::isRefused)
+                .forEach(each -> errors.add(each + " is unknown; " + Group.hint(each.path())));
     }
 
     /** A misspelt name in a variable must not create a durable object, so variables declare one only together with its codec or topic. */
-    private boolean ignoreIfIncomplete(Section section) {
-        boolean durable =
-                section.group() == Group.QUEUE || section.group() == Group.TOPIC || section.group() == Group.MAP;
-        if (!durable || Stream.of("codec", "value.codec", "topic").anyMatch(section::has)) {
-            return false;
-        }
-        ignored.add("those of " + section + ", which has no codec");
-        return true;
-    }
-
-    private static boolean isVariables(PropertySource<?> source) {
-        return source instanceof SystemEnvironmentPropertySource
-                || source.getName().equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
-    }
-
-    private void read(EnumerablePropertySource<?> source, boolean withValues) {
-        for (String name : source.getPropertyNames()) {
-            Matcher match = NAME.matcher(name);
-            if (!match.matches() || OF_JMS_CLIENTS.contains(Group.relaxed(match.group(1)))) {
-                continue;
-            }
-            boolean variable = isVariables(source) && name.indexOf('.') < 0;
-            // For a service named ngrid, Kubernetes sets NGRID_PORT to a URL.
-            if (variable && String.valueOf(source.getProperty(name)).startsWith("tcp://")) {
-                continue;
-            }
-            String path = variable ? match.group(1).replace('_', '.').toLowerCase(Locale.ROOT) : match.group(1);
-            Optional<Target> target = target(path, variable);
-            if (withValues) {
-                target.ifPresentOrElse(found -> set(found, source, name), () -> refuse(source, name, path));
-            }
+    private void declare(Property property) {
+        if (targets(property).isEmpty()) {
+            parsed(property)
+                    .filter(target -> !property.variable()
+                            || !target.section().group().isDurable()
+                            || target.key().matches("(value\\.)?codec|topic"))
+                    .ifPresent(target -> sections.add(target.section()));
         }
     }
 
-    private record Target(Section section, String key) {}
-
-    private Optional<Target> target(String path, boolean variable) {
-        Optional<String> ofNode = Group.NODE.key(path);
-        Optional<Target> declared = variable && ofNode.isEmpty() ? declaredTarget(path) : Optional.empty();
-        if (declared.isPresent()) {
-            return declared;
-        }
-        Matcher parts = DECLARATION.matcher(path);
-        if (ofNode.isPresent() || !parts.matches()) {
-            return ofNode.map(key -> new Target(node, key));
+    /** The key that a property names, in a new section. */
+    private static Optional<Target> parsed(Property property) {
+        Matcher parts = DECLARATION.matcher(property.path());
+        if (!parts.matches()) {
+            return Optional.empty();
         }
         String label = Objects.requireNonNullElse(parts.group(2), parts.group(3));
-        return group(path)
-                .flatMap(group ->
-                        group.key(parts.group(4)).map(key -> new Target(section(group, label, variable), key)));
+        return Group.of(property.path())
+                .flatMap(group -> group.key(parts.group(4)).map(key -> new Target(new Section(group, label), key)));
     }
 
-    /** A variable does not show where its label ends, so this tries the labels that the other sources have. */
-    private Optional<Target> declaredTarget(String path) {
-        return group(path).flatMap(group -> {
-            String rest = Group.relaxed(path).substring(group.word().length());
-            return sections(group).stream()
-                    .filter(section -> rest.startsWith(Group.relaxed(section.label())))
-                    .sorted(Comparator.comparingInt(
-                            section -> -Group.relaxed(section.label()).length()))
-                    .flatMap(section -> group
-                            .key(rest.substring(Group.relaxed(section.label()).length()))
-                            .map(key -> new Target(section, key))
-                            .stream())
-                    .findFirst();
+    /** A variable does not show where its label ends, so it can match the keys of several sections. */
+    private List<Target> targets(Property property) {
+        Optional<Target> parsed = parsed(property);
+        if (property.variable() || parsed.isEmpty()) {
+            String name = Group.relaxed("ngrid" + property.path());
+            return targets(property.variable() ? sections : List.of(node()))
+                    .filter(target -> Group.relaxed(target.name()).equals(name))
+                    .toList();
+        }
+        return sections.stream()
+                .filter(parsed.get().section()::isSameAs)
+                .map(section -> new Target(section, parsed.get().key()))
+                .toList();
+    }
+
+    private static Stream<Target> targets(List<Section> sections) {
+        return sections.stream()
+                .flatMap(section -> section.group().keys().stream().map(key -> new Target(section, key)));
+    }
+
+    /** Gives all spellings of a key one name, under which the binder finds them. */
+    private void read(ConfigurationPropertySource source) {
+        Map<Target, Map<String, String>> lists = new LinkedHashMap<>();
+        Map<Target, String> origins = new LinkedHashMap<>();
+        Property.in(source).forEach(property -> {
+            List<Target> targets = targets(property);
+            if (targets.isEmpty()) {
+                unknown.add(property);
+            } else if (targets.size() > 1) {
+                errors.add(property + " could belong to "
+                        + targets.stream().map(Target::name).toList()
+                        + "; set it in a file, or in SPRING_APPLICATION_JSON");
+            } else {
+                Target target = targets.get(0);
+                String other = lists.computeIfAbsent(target, first -> new LinkedHashMap<>())
+                        .putIfAbsent(target.name() + property.index(), property.value());
+                String first = origins.putIfAbsent(target, property.origin());
+                // A composite, such as that of a configuration server, lists its layers in the order of their
+                // precedence.
+                if (other != null
+                        && !other.equals(property.value())
+                        && !(source.getUnderlyingSource() instanceof CompositePropertySource)) {
+                    errors.add(property + " has another value in " + first + "; keep only one of them");
+                }
+            }
         });
-    }
-
-    private static Optional<Group> group(String path) {
-        return Stream.of(Group.values())
-                .filter(group -> group != Group.NODE && group.word().equalsIgnoreCase(path.split("[.\\[]", 2)[0]))
-                .findFirst();
-    }
-
-    private Section section(Group group, String label, boolean variable) {
-        // Queues whose names differ only in their spelling are different queues.
-        boolean relaxed = variable || group == Group.WORKER || group == Group.SINGLETON;
-        return sections(group).stream()
-                .filter(known -> relaxed && Group.relaxed(known.label()).equals(Group.relaxed(label)))
-                .findFirst()
-                .orElseGet(() -> declarations.computeIfAbsent(group + " " + label, key -> new Section(group, label)));
+        lists.forEach((target, items) -> bind(target, new MapConfigurationPropertySource(items), origins.get(target)));
+        if (!(source instanceof IterableConfigurationPropertySource)) {
+            targets(sections).forEach(target -> bind(target, source, source.toString()));
+        }
     }
 
     /** The sources are in the order of their precedence, so the first value stays. */
-    private void set(Target target, PropertySource<?> source, String name) {
-        empty = false;
+    private void bind(Target target, ConfigurationPropertySource source, @Nullable String origin) {
         if (target.section().has(target.key())) {
             return;
         }
-        StringJoiner text = new StringJoiner(",");
-        if (name.endsWith("]")) { // an item of a list, as in YAML
-            String list = name.substring(0, name.lastIndexOf('['));
-            for (int i = 0; source.containsProperty(list + "[" + i + "]"); i++) {
-                text.add(Objects.toString(source.getProperty(list + "[" + i + "]"), ""));
-            }
-        } else {
-            text.add(Objects.toString(source.getProperty(name), ""));
-        }
         try {
-            target.section()
-                    .put(target.key(), environment.resolveRequiredPlaceholders(text.toString()), origin(source, name));
-        } catch (IllegalArgumentException e) {
-            errors.add(origin(source, name) + ": " + name + " is not allowed: " + e.getMessage());
+            new Binder(List.of(source), this::resolved)
+                    .bind(ConfigurationPropertyName.adapt(target.name(), '.'), Bindable.listOf(String.class))
+                    .ifBound(items -> target.section().put(target.key(), String.join(",", items), origin));
+        } catch (BindException e) {
+            Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
+            errors.add(origin + ": " + target.name() + " is not allowed: " + cause.getMessage()
+                    + (cause instanceof IllegalArgumentException ? "" : " Number the items from 0, without a gap."));
         }
     }
 
-    /** Other programs share the variables and system properties, so those may have any name. */
-    private void refuse(PropertySource<?> source, String name, String path) {
-        if (isVariables(source)
-                || source.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
-            ignored.add(name);
-            return;
-        }
-        empty = false;
-        String allowed = group(path)
-                .map(group -> "ngrid.%1$s.NAME.KEY, or ngrid.%1$s[NAME].KEY for a name with a dot, with the keys %2$s"
-                        .formatted(group.word(), group.allowed()))
-                .orElse(
-                        "ngrid.KEY with the keys " + Group.NODE.allowed()
-                                + ", and ngrid.GROUP.NAME.KEY with the groups queue, topic, map, schedule, worker and singleton");
-        errors.add(origin(source, name) + ": " + name + " is unknown; allowed: " + allowed);
+    /** The binder's own resolver would keep a placeholder that has no value. */
+    private Object resolved(Object value) {
+        return value instanceof String text ? environment.resolveRequiredPlaceholders(text) : value;
     }
 
-    private static String origin(PropertySource<?> source, String name) {
-        return Objects.toString(OriginLookup.getOrigin(source, name), source.getName());
+    /** Other programs share the variables and system properties. But a node whose peers are misspelt would form its own cluster. */
+    private boolean isRefused(Property property) {
+        return !(property.variable() || property.origin().equals("systemProperties"))
+                || (Group.relaxed(property.path()).startsWith("peer") && !node().has("peers"));
     }
 
-    /** Throws a {@link ConfigurationException} that lists the unknown keys and unresolved placeholders. */
+    /** Throws a {@link ConfigurationException} that lists the unknown keys, incomplete lists and unresolved placeholders. */
     GridProperties checked() {
         if (!errors.isEmpty()) {
             throw new ConfigurationException(String.join("\n", errors));
@@ -191,26 +168,21 @@ final class GridProperties {
     }
 
     void logIgnored() {
-        if (!ignored.isEmpty()) {
-            LoggerFactory.getLogger(GridProperties.class)
-                    .info(
-                            "NGrid ignores these variables and system properties, which are not its settings: {}",
-                            ignored);
-        }
+        unknown.forEach(property -> LoggerFactory.getLogger(GridProperties.class)
+                .warn("{} is ignored, because it is no key of the node, or of a declaration with a codec", property));
     }
 
     /** Whether the application has no property for a node, not even a misspelt one. */
     boolean isEmpty() {
-        return empty;
+        return errors.isEmpty()
+                && targets(sections).noneMatch(target -> target.section().has(target.key()));
     }
 
     Section node() {
-        return node;
+        return sections.get(0);
     }
 
     List<Section> sections(Group group) {
-        return declarations.values().stream()
-                .filter(section -> section.group() == group)
-                .toList();
+        return sections.stream().filter(section -> section.group() == group).toList();
     }
 }

@@ -11,19 +11,23 @@ import io.ngrid.spi.settings.SingletonSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A kind of properties. It has the keys of the corresponding file or service in Karaf. */
 enum Group {
-    NODE(Stream.concat(NodeSettings.keys().map(ConfigKey::name), Stream.of(Group.TEST_NODE))),
+    NODE(Stream.concat(NodeSettings.keys().map(ConfigKey::name), Stream.of(Group.TEST_NODE, Group.ENABLED))),
     TOPIC(keys(Settings.TOPIC)),
     QUEUE(keys(Settings.QUEUE)),
     MAP(keys(Settings.MAP)),
     SCHEDULE(ScheduleFile.KEYS.stream().map(ConfigKey::name)),
-    WORKER(ListenerSettings.keys().stream().map(ConfigKey::name)),
-    SINGLETON(SingletonSettings.KEYS.stream().map(ConfigKey::name));
+    WORKER(Stream.concat(ListenerSettings.keys().stream().map(ConfigKey::name), Stream.of(Group.ENABLED))),
+    SINGLETON(Stream.concat(SingletonSettings.KEYS.stream().map(ConfigKey::name), Stream.of(Group.ENABLED)));
 
     static final String TEST_NODE = "test-node";
+    static final String ENABLED = "enabled";
+
+    private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]");
 
     // The list is unmodifiable.
     @SuppressWarnings("ImmutableEnumChecker")
@@ -35,6 +39,21 @@ enum Group {
 
     private static Stream<String> keys(SettingsTable<?> table) {
         return Stream.concat(Stream.of("name"), table.all().stream().map(Setting::key));
+    }
+
+    /** Returns the group whose word begins a property without its prefix. */
+    static Optional<Group> of(String path) {
+        return Stream.of(values())
+                .filter(group -> group != NODE && group.word().equalsIgnoreCase(path.split("[.\\[]", 2)[0]))
+                .findFirst();
+    }
+
+    List<String> keys() {
+        return keys;
+    }
+
+    boolean isDurable() {
+        return this == TOPIC || this == QUEUE || this == MAP;
     }
 
     /** The word that follows {@code ngrid.} in the properties of all groups but the node's. */
@@ -54,12 +73,22 @@ enum Group {
         return key.equals(SingletonSettings.NAME) ? "name" : key.replaceFirst("^ngrid\\.", "");
     }
 
+    /** Describes the properties that could replace an unknown one. */
+    static String hint(String path) {
+        return of(path).map(group ->
+                        "allowed: ngrid.%1$s.NAME.KEY, or ngrid.%1$s[NAME].KEY for a name with a dot, with the keys %2$s"
+                                .formatted(group.word(), group.allowed()))
+                .orElse(
+                        "allowed: ngrid.KEY with the keys " + NODE.allowed()
+                                + ", and ngrid.GROUP.NAME.KEY with the groups queue, topic, map, schedule, worker and singleton");
+    }
+
     String allowed() {
         return String.join(", ", keys.stream().map(Group::suffix).toList());
     }
 
     /** As elsewhere in Spring Boot, neither the letter case nor the separators of words matter. */
     static String relaxed(String text) {
-        return text.replaceAll("[._-]", "").toLowerCase(Locale.ROOT);
+        return SEPARATOR.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
     }
 }

@@ -1,14 +1,20 @@
 package io.ngrid.spring;
 
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeState;
 import io.ngrid.jmx.NGridManagement;
 import io.ngrid.metrics.Probe;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.view.HealthCheck;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -16,13 +22,26 @@ import org.springframework.context.annotation.Configuration;
 
 /** The node's probes as the health indicators {@code ngrid} and {@code ngridLiveness}. Their types have moved in Spring Boot 4. */
 final class HealthIndicators {
-    private static final String ENABLED = "management.health.ngrid.enabled";
-
     private HealthIndicators() {}
 
-    static Probe ready(Monitoring monitoring, GridLifecycle lifecycle) {
+    /** Returns null if the node or its management is closed. */
+    static @Nullable Monitoring monitoring(NGridManagement management) {
+        try {
+            Monitoring monitoring = management.monitoring();
+            return monitoring.status().state() == NodeState.CLOSED ? null : monitoring;
+        } catch (NodeClosedException e) {
+            return null;
+        }
+    }
+
+    static Probe ready(@Nullable Monitoring monitoring, GridLifecycle lifecycle) {
         return new Probe(Stream.concat(Probe.ready(monitoring).checks().stream(), Stream.of(lifecycle.check()))
                 .toList());
+    }
+
+    static Probe live(NGridNode node) {
+        NodeState state = node.state();
+        return new Probe(List.of(new HealthCheck(state != NodeState.CLOSED, "state", state.name())));
     }
 
     static Map<String, String> details(Probe probe) {
@@ -35,18 +54,18 @@ final class HealthIndicators {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
-    @ConditionalOnProperty(name = ENABLED, matchIfMissing = true)
+    @ConditionalOnEnabledHealthIndicator("ngrid")
     static class Boot4 {
         @Bean
+        @ConditionalOnMissingBean(name = "ngridHealthIndicator")
         HealthIndicator ngridHealthIndicator(NGridManagement management, GridLifecycle lifecycle) {
-            Monitoring monitoring = management.monitoring();
-            return () -> health(ready(monitoring, lifecycle));
+            return () -> health(ready(monitoring(management), lifecycle));
         }
 
         @Bean
-        HealthIndicator ngridLivenessHealthIndicator(NGridManagement management) {
-            Monitoring monitoring = management.monitoring();
-            return () -> health(Probe.live(monitoring));
+        @ConditionalOnMissingBean(name = "ngridLivenessHealthIndicator")
+        HealthIndicator ngridLivenessHealthIndicator(NGridNode node) {
+            return () -> health(live(node));
         }
 
         private static Health health(Probe probe) {
@@ -58,20 +77,19 @@ final class HealthIndicators {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-    @ConditionalOnProperty(name = ENABLED, matchIfMissing = true)
+    @org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator("ngrid")
     static class Boot3 {
         @Bean
+        @ConditionalOnMissingBean(name = "ngridHealthIndicator")
         org.springframework.boot.actuate.health.HealthIndicator ngridHealthIndicator(
                 NGridManagement management, GridLifecycle lifecycle) {
-            Monitoring monitoring = management.monitoring();
-            return () -> health(ready(monitoring, lifecycle));
+            return () -> health(ready(monitoring(management), lifecycle));
         }
 
         @Bean
-        org.springframework.boot.actuate.health.HealthIndicator ngridLivenessHealthIndicator(
-                NGridManagement management) {
-            Monitoring monitoring = management.monitoring();
-            return () -> health(Probe.live(monitoring));
+        @ConditionalOnMissingBean(name = "ngridLivenessHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator ngridLivenessHealthIndicator(NGridNode node) {
+            return () -> health(live(node));
         }
 
         private static org.springframework.boot.actuate.health.Health health(Probe probe) {

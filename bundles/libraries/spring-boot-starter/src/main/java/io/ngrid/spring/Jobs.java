@@ -15,11 +15,11 @@ import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.spi.settings.ListenerSettings;
 import io.ngrid.spi.settings.SingletonSettings;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,16 +37,21 @@ final class Jobs {
      * @param prepare what must exist in the cluster before the application publishes
      * @param start starts the work, and returns the action that ends it
      */
-    record Job(Section section, Runnable prepare, Function<Steps, Runnable> start) {}
+    record Job(Section section, Runnable prepare, Function<Steps, Runnable> start) {
+        boolean isEnabled() {
+            return section.flag(Group.ENABLED, true);
+        }
+    }
 
     private final NGridNode node;
+    private final DeclaredBeans beans;
     private final GridProperties properties;
     private final List<Declaration<?>> declarations;
     private final ApplicationContext context;
-    private final Set<String> usedBeans = new HashSet<>();
 
     Jobs(NGridNode node, DeclaredBeans beans, ApplicationContext context) {
         this.node = node;
+        this.beans = beans;
         this.properties = beans.properties();
         this.declarations = beans.declarations();
         this.context = context;
@@ -54,37 +59,52 @@ final class Jobs {
 
     /** Creates the beans of the jobs, even lazy ones, and throws a {@link ConfigurationException} for a wrong property. */
     List<Job> all() {
+        declarations.forEach(beans::handle); // a wrong codec fails the start, even if its bean is lazy or mocked
         List<Job> jobs = new ArrayList<>();
         properties.sections(Group.WORKER).forEach(section -> jobs.add(worker(section)));
         properties.sections(Group.SINGLETON).forEach(section -> jobs.add(singleton(section)));
         properties.sections(Group.SCHEDULE).forEach(section -> jobs.add(schedule(section)));
-        logUnused(QueueListener.class, "ngrid.worker.{}.queue");
-        logUnused(ClusterSingleton.class, "ngrid.singleton.{}.name");
+        logUnused(Group.WORKER, QueueListener.class, "ngrid.worker.{}.queue");
+        logUnused(Group.SINGLETON, ClusterSingleton.class, "ngrid.singleton.{}.name");
         return jobs;
     }
 
-    private void logUnused(Class<?> type, String property) {
+    private void logUnused(Group group, Class<?> type, String property) {
         Stream.of(context.getBeanNamesForType(type))
-                .filter(name -> !usedBeans.contains(name) && !name.startsWith("scopedTarget."))
+                .filter(name -> properties.sections(group).stream().noneMatch(new Section(group, name)::isSameAs))
+                .filter(name -> !name.startsWith("scopedTarget."))
                 .forEach(
                         name -> LOG.info("NGrid does not start the bean {}; to start it, set " + property, name, name));
     }
 
     private Job worker(Section section) {
         ListenerSettings settings = section.read(values -> ListenerSettings.of(values, section.toString()));
-        QueueListener<?> bean = bean(section, QueueListener.class);
-        requireSynchronous(section, AopProxyUtils.ultimateTargetClass(bean));
-        var unused = BatchLimits.of(settings.consumer(), bean, section.toString()); // the worker starts only later
-        QueueListener<Object> listener = advised(bean);
+        Supplier<QueueListener<Object>> listener = ifEnabled(section, () -> listener(section, settings));
         ListenerSettings.Topic wanted = settings.topic();
         if (wanted == null) {
             DistributedQueue<?> queue = queue(section, Objects.requireNonNull(settings.queue()));
-            return new Job(section, () -> {}, steps -> queue.consume(settings.consumer(), listener)::close);
+            return new Job(section, () -> {}, steps -> queue.consume(settings.consumer(), listener.get())::close);
         }
         Declaration<?> topic = Declaration.find(declarations, Group.TOPIC, wanted.name())
                 .orElseThrow(() -> undeclared(section, ListenerSettings.TOPIC, Group.TOPIC, wanted.name()));
-        DistributedTopic<?> handle = context.getBean(topic.beanName(), DistributedTopic.class);
+        DistributedTopic<?> handle = (DistributedTopic<?>) beans.handle(topic);
         return new Subscriber(section, node, handle, topic.codec(0), settings, listener).job();
+    }
+
+    /** Creates the bean of a job now, so that an error fails the start. A job that is turned off needs none. */
+    private static <T> Supplier<T> ifEnabled(Section section, Supplier<T> lookup) {
+        if (!section.flag(Group.ENABLED, true)) {
+            return lookup;
+        }
+        T bean = lookup.get();
+        return () -> bean;
+    }
+
+    private QueueListener<Object> listener(Section section, ListenerSettings settings) {
+        QueueListener<?> bean = bean(section, QueueListener.class);
+        requireSynchronous(section, AopProxyUtils.ultimateTargetClass(bean));
+        var unused = BatchLimits.of(settings.consumer(), bean, section.toString()); // the worker starts only later
+        return advised(bean);
     }
 
     /** The proxy of an asynchronous method returns at once, so the element would be acknowledged even if the method fails. */
@@ -104,7 +124,7 @@ final class Jobs {
     /** A dead-letter queue needs no declaration, because it has the codec of its queue. */
     private DistributedQueue<?> queue(Section section, String name) {
         return Declaration.find(declarations, Group.QUEUE, name)
-                .<DistributedQueue<?>>map(queue -> context.getBean(queue.beanName(), DistributedQueue.class))
+                .<DistributedQueue<?>>map(queue -> (DistributedQueue<?>) beans.handle(queue))
                 .or(() -> declarations.stream()
                         .filter(each -> each.settings() instanceof QueueSettings queue
                                 && name.equals(Objects.requireNonNullElse(
@@ -151,11 +171,12 @@ final class Jobs {
 
     private Job singleton(Section section) {
         SingletonSettings settings = section.read(values -> SingletonSettings.of(values, section.toString()));
-        ClusterSingleton bean = bean(section, ClusterSingleton.class);
+        Supplier<ClusterSingleton> bean = ifEnabled(section, () -> bean(section, ClusterSingleton.class));
         return new Job(
                 section,
                 () -> {},
-                steps -> node.singleton(settings.name(), settings.lease(), settings.shutdownGrace(), bean)::close);
+                steps ->
+                        node.singleton(settings.name(), settings.lease(), settings.shutdownGrace(), bean.get())::close);
     }
 
     private Job schedule(Section section) {
@@ -167,15 +188,16 @@ final class Jobs {
     }
 
     private <T> T bean(Section section, Class<T> type) {
-        List<String> names = List.of(context.getBeanNamesForType(type));
-        List<String> matches = names.stream()
-                .filter(name -> Group.relaxed(name).equals(Group.relaxed(section.label())))
+        // The type of a lazy bean is only that of its method until the bean exists.
+        List<String> matches = Stream.of(context.getBeanNamesForType(Object.class))
+                .filter(name -> section.isSameAs(new Section(section.group(), name)))
+                .filter(name -> type.isInstance(context.getBean(name)))
                 .toList();
         if (matches.size() != 1) {
+            List<String> names = List.of(context.getBeanNamesForType(type));
             throw new ConfigurationException(section + " must name exactly one bean of the type " + type.getName()
                     + "; the application has " + (names.isEmpty() ? "none" : String.join(", ", names)));
         }
-        usedBeans.add(matches.get(0));
         return context.getBean(matches.get(0), type);
     }
 }

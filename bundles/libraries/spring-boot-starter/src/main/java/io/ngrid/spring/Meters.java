@@ -11,12 +11,9 @@ import io.ngrid.jmx.NGridManagement;
 import io.ngrid.metrics.Exposition;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.callback.TaskTimer;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Label;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -26,14 +23,14 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.ObjectProvider;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ClassUtils;
 
 /**
  * Mirrors the node's metric families as meters. Micrometer cannot ask for the current series at a scrape, so a timer adds and removes them,
@@ -41,16 +38,15 @@ import org.springframework.context.annotation.Configuration;
  */
 final class Meters implements MeterBinder, AutoCloseable {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final boolean HAS_PROMETHEUS = ClassUtils.isPresent(
+            "io.micrometer.prometheusmetrics.PrometheusMeterRegistry", Meters.class.getClassLoader());
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static class Setup {
         @Bean
-        Meters ngridMeters(NGridManagement management, ObjectProvider<PrometheusRegistry> prometheus) {
-            Meters meters = new Meters(management.monitoring());
-            // Micrometer cannot take buckets that are counted elsewhere, and the alert rules need them.
-            prometheus.ifUnique(registry -> registry.register((MultiCollector) () -> meters.histograms));
-            return meters;
+        Meters ngridMeters(NGridManagement management) {
+            return new Meters(management);
         }
     }
 
@@ -58,18 +54,19 @@ final class Meters implements MeterBinder, AutoCloseable {
 
     private record Sample(MetricSnapshot family, DataPointSnapshot point) {}
 
-    private final Monitoring monitoring;
+    private final NGridManagement management;
     private final TaskTimer timer = new TaskTimer("ngrid-spring-meters");
     private volatile Map<Series, Sample> samples = Map.of();
-    private volatile MetricSnapshots histograms = new MetricSnapshots(List.of());
+    private volatile boolean closed;
 
     private final ReentrantLock lock = new ReentrantLock();
 
     // Guarded by lock.
     private final Map<MeterRegistry, Map<Series, Meter>> registered = new IdentityHashMap<>();
+    private final Map<MeterRegistry, Histograms> histograms = new IdentityHashMap<>();
 
-    private Meters(Monitoring monitoring) {
-        this.monitoring = monitoring;
+    private Meters(NGridManagement management) {
+        this.management = management;
     }
 
     @Override
@@ -80,6 +77,9 @@ final class Meters implements MeterBinder, AutoCloseable {
                 timer.repeat(PERIOD_NANOS, this::update);
             }
             registered.putIfAbsent(registry, new HashMap<>());
+            if (HAS_PROMETHEUS) {
+                Histograms.registriesIn(registry).forEach(each -> histograms.computeIfAbsent(each, Histograms::new));
+            }
         } finally {
             lock.unlock();
         }
@@ -89,10 +89,14 @@ final class Meters implements MeterBinder, AutoCloseable {
     private void update() {
         lock.lock();
         try {
-            mirror(Exposition.collect(monitoring));
+            mirror(Exposition.collect(monitoring()));
         } finally {
             lock.unlock();
         }
+    }
+
+    private @Nullable Monitoring monitoring() {
+        return closed ? null : HealthIndicators.monitoring(management);
     }
 
     private void mirror(MetricSnapshots families) {
@@ -102,17 +106,23 @@ final class Meters implements MeterBinder, AutoCloseable {
                 current.put(new Series(family.getMetadata().getName(), point.getLabels()), new Sample(family, point));
             }
         }
-        histograms = new MetricSnapshots(
-                families.stream().filter(HistogramSnapshot.class::isInstance).toList());
         samples = current;
         registered.forEach((registry, meters) -> {
             for (Series gone : List.copyOf(meters.keySet())) {
-                if (!current.containsKey(gone)) {
-                    registry.remove(Objects.requireNonNull(meters.remove(gone)));
+                Meter meter = meters.get(gone);
+                if (meter != null && !current.containsKey(gone)) {
+                    registry.remove(meter);
+                    meters.values().removeIf(meter::equals); // a filter may have merged it with other series
                 }
             }
             current.forEach((series, sample) -> meters.computeIfAbsent(series, key -> register(key, sample, registry)));
         });
+        histograms.forEach((registry, target) -> target.update(
+                families,
+                (family, point) -> register(
+                        new Series(family.getMetadata().getName(), point.getLabels()),
+                        new Sample(family, point),
+                        registry)));
     }
 
     /** The names are chosen so that Micrometer's Prometheus registry restores those of the counters and gauges. */
@@ -122,6 +132,12 @@ final class Meters implements MeterBinder, AutoCloseable {
         Tags tags = Tags.empty();
         for (Label label : series.labels()) {
             tags = tags.and(label.getName(), label.getValue());
+        }
+        if (name.equals("ngrid.node.running")) { // a last scrape or push must not show a closed node as running
+            return Gauge.builder(name, () -> monitoring() == null ? 0 : 1)
+                    .description(help)
+                    .tags(tags)
+                    .register(registry);
         }
         Supplier<DataPointSnapshot> point =
                 () -> samples.getOrDefault(series, first).point();
@@ -152,6 +168,7 @@ final class Meters implements MeterBinder, AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         timer.close();
     }
 }

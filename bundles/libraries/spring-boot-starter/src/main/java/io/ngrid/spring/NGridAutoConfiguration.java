@@ -11,23 +11,32 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Gives the application's node its queues, topics, maps, schedules, workers and singletons, and connects it to JMX, Actuator and Camel.
+ * Gives the application's node its queues, topics, maps, schedules, workers and singletons, and connects it to JMX, Actuator, OpenTelemetry and Camel.
  *
  * @since 1.11
  */
 @AutoConfiguration(
         after = NGridNodeAutoConfiguration.class,
         beforeName = "org.apache.camel.spring.boot.cluster.ClusteredRouteControllerAutoConfiguration")
+@Conditional(NGridNodeAutoConfiguration.IsEnabled.class)
 @ConditionalOnSingleCandidate(NGridNode.class)
 @ConditionalOnMissingBean(GridLifecycle.class) // a child context inherits the properties, which its parent has applied
-@Import({HealthIndicators.Boot3.class, HealthIndicators.Boot4.class, Meters.Setup.class, CamelClustering.class})
+@Import({
+    HealthIndicators.Boot3.class,
+    HealthIndicators.Boot4.class,
+    Meters.Setup.class,
+    Traces.class,
+    CamelClustering.class
+})
 public final class NGridAutoConfiguration {
     NGridAutoConfiguration() {}
 
@@ -48,8 +57,12 @@ public final class NGridAutoConfiguration {
     @Lazy(false)
     @ConditionalOnMissingBean
     NGridManagement ngridManagement(NGridNode node, ObjectProvider<MBeanServer> servers, Environment environment) {
+        // Spring Boot's own default is false, but operators need the MBeans.
+        boolean exposed = Binder.get(environment)
+                .bind("spring.jmx.enabled", Boolean.class)
+                .orElse(true);
         // Spring keeps the contexts of several tests open, and their nodes have the same ID.
-        if (!NGridNodeAutoConfiguration.wantsTestNode(environment)) {
+        if (exposed && !NGridNodeAutoConfiguration.wantsTestNode(environment)) {
             try {
                 return NGridManagement.start(node, servers.getIfUnique(ManagementFactory::getPlatformMBeanServer));
             } catch (ConfigurationException e) {

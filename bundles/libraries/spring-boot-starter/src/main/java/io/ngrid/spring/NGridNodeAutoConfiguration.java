@@ -10,6 +10,7 @@ import io.ngrid.spi.settings.Value;
 import io.ngrid.testing.TestNode;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.springframework.aot.AotDetector;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -22,21 +23,29 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Starts a node from the properties {@code ngrid.*}, unless the application has none, or has its own bean of the type {@link NGridNode}.
+ * Starts a node from the properties {@code ngrid.*}, unless the application has none, sets {@code ngrid.enabled} to false, or has its own
+ * bean of the type {@link NGridNode}.
  *
  * @since 1.11
  */
 @AutoConfiguration
-@Conditional(NGridNodeAutoConfiguration.HasProperties.class)
+@Conditional({NGridNodeAutoConfiguration.HasProperties.class, NGridNodeAutoConfiguration.IsEnabled.class})
 public final class NGridNodeAutoConfiguration {
     NGridNodeAutoConfiguration() {}
 
     @Bean
     @ConditionalOnMissingBean
     NGridNode ngridNode(Environment environment) {
+        if (!isEnabled(environment)) {
+            throw new ConfigurationException(
+                    "ngrid.enabled must have the same value as in the ahead-of-time build, which has decided that a node starts");
+        }
         if (wantsTestNode(environment)) {
             throw new ConfigurationException(
-                    "ngrid.test-node is true, but the test node is missing: add the dependency io.ngrid:ngrid-testing");
+                    "ngrid.test-node is true, but the test node is missing: add the dependency io.ngrid:ngrid-testing"
+                            + (AotDetector.useGeneratedArtifacts()
+                                    ? ", and set the property in the ahead-of-time build too"
+                                    : ""));
         }
         NGridConfig.Builder config = NGridConfig.builder();
         configure(config, environment, key -> true);
@@ -55,7 +64,11 @@ public final class NGridNodeAutoConfiguration {
     }
 
     static boolean wantsTestNode(Environment environment) {
-        return new GridProperties(environment).node().readFile(file -> file.read(Group.TEST_NODE, Value.FLAG, false));
+        return new GridProperties(environment).node().flag(Group.TEST_NODE, false);
+    }
+
+    private static boolean isEnabled(Environment environment) {
+        return new GridProperties(environment).node().flag(Group.ENABLED, true);
     }
 
     /** Spring processes a nested class first, so its node replaces the real one. */
@@ -82,6 +95,13 @@ public final class NGridNodeAutoConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return !new GridProperties(context.getEnvironment()).isEmpty();
+        }
+    }
+
+    static final class IsEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return isEnabled(context.getEnvironment());
         }
     }
 

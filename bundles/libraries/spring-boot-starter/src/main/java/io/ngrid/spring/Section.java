@@ -3,16 +3,20 @@ package io.ngrid.spring;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.Value;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.convert.DurationStyle;
 
 /** The properties of the node, or of one queue, topic, map, schedule, worker or singleton. */
 final class Section {
     private final Group group;
     private final String label;
     private final Map<String, String> values = new HashMap<>();
-    private final Map<String, String> origins = new HashMap<>();
+    private final Map<String, @Nullable String> origins = new HashMap<>();
 
     /** @param label the part of the properties between the group and the key; empty for the node */
     Section(Group group, String label) {
@@ -28,11 +32,27 @@ final class Section {
         return label;
     }
 
+    /** Queues whose names differ only in their spelling are different queues. The name of a bean is relaxed. */
+    boolean isSameAs(Section other) {
+        return group == other.group
+                && (group == Group.WORKER || group == Group.SINGLETON
+                        ? Group.relaxed(label).equals(Group.relaxed(other.label))
+                        : label.equals(other.label));
+    }
+
+    String property(String key) {
+        return this + "." + Group.suffix(key);
+    }
+
+    boolean flag(String key, boolean byDefault) {
+        return readFile(file -> file.read(key, Value.FLAG, byDefault));
+    }
+
     boolean has(String key) {
         return values.containsKey(key);
     }
 
-    void put(String key, String value, String origin) {
+    void put(String key, String value, @Nullable String origin) {
         values.put(key, value);
         origins.put(key, origin);
     }
@@ -43,23 +63,47 @@ final class Section {
             if (group != Group.NODE) {
                 given.putIfAbsent("name", label);
             }
-            return parser.apply(new ConfigFile(given));
+            return parser.apply(ConfigFile.verbatim(given));
         });
     }
 
-    /** Applies a parser to a copy of the values, and makes its errors name the property and its origin. */
+    /**
+     * Applies a parser to a copy of the values, and makes its errors name the property and its origin. Only the parser knows the type of a
+     * key, so a value is translated only if it is refused: {@code P1D} is both a duration and a name.
+     */
     <T> T read(Function<Map<String, String>, T> parser) {
+        Map<String, String> given = new HashMap<>(values);
+        Map<String, String> problems = new HashMap<>();
+        while (true) {
+            try {
+                return parser.apply(new HashMap<>(given));
+            } catch (SettingException e) {
+                String first = problems.putIfAbsent(e.key(), e.problem());
+                if (first != null) {
+                    throw error(e.key(), first);
+                }
+                given.computeIfPresent(e.key(), (key, text) -> translated(text));
+            }
+        }
+    }
+
+    /** Writes a Boolean or duration of Spring Boot in NGrid's syntax. YAML has turned {@code off} into {@code false}. */
+    private static String translated(String text) {
         try {
-            return parser.apply(new HashMap<>(values));
-        } catch (SettingException e) {
-            throw error(e.key(), e.problem());
+            return switch (text.toLowerCase(Locale.ROOT)) {
+                case "false" -> "off";
+                case "off", "no" -> "false";
+                case "on", "yes" -> "true";
+                default -> DurationStyle.detectAndParse(text).toMillis() + "ms";
+            };
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            return text;
         }
     }
 
     ConfigurationException error(String key, String problem) {
         String origin = origins.get(key);
-        return new ConfigurationException(
-                (origin == null ? "" : origin + ": ") + this + "." + Group.suffix(key) + " " + problem);
+        return new ConfigurationException((origin == null ? "" : origin + ": ") + property(key) + " " + problem);
     }
 
     /** The common prefix of the properties. */

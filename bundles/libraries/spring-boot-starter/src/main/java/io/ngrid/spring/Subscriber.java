@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ record Subscriber(
         DistributedTopic<?> topic,
         Codec<?> codec,
         ListenerSettings settings,
-        QueueListener<Object> listener) {
+        Supplier<QueueListener<Object>> listener) {
     Jobs.Job job() {
         String name = wanted().subscription();
         return name == null
@@ -39,7 +40,7 @@ record Subscriber(
                 : new Jobs.Job(
                         section,
                         () -> durable(name),
-                        steps -> durable(name).consume(settings.consumer(), listener)::close);
+                        steps -> durable(name).consume(settings.consumer(), listener.get())::close);
     }
 
     private ListenerSettings.Topic wanted() {
@@ -87,7 +88,7 @@ record Subscriber(
 
         Temporary start() {
             subscribe();
-            notifier.setContextClassLoader(listener.getClass().getClassLoader());
+            notifier.setContextClassLoader(listener.get().getClass().getClassLoader());
             notifier.start();
             return this;
         }
@@ -101,7 +102,7 @@ record Subscriber(
             TemporaryQueue<?> created = topic.subscribeTemporarily(
                     Objects.requireNonNullElse(wanted().filter(), HeaderFilter.ALL), wanted().capacityBytes());
             subscription = created;
-            consumer = created.queue().consume(settings.consumer(), listener);
+            consumer = created.queue().consume(settings.consumer(), listener.get());
             created.onMissed(() -> {
                 if (created.isOpen()) {
                     missed.release();
@@ -121,7 +122,7 @@ record Subscriber(
                     return;
                 }
                 try {
-                    listener.onMissed();
+                    listener.get().onMissed();
                 } catch (Throwable e) {
                     LoggerFactory.getLogger(Subscriber.class)
                             .warn("{}: onMissed failed; the notification is not repeated", section, Printable.trace(e));

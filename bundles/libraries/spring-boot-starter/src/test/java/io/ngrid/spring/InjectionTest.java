@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecFactory;
+import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -20,8 +21,14 @@ import java.util.Map;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.core.ResolvableType;
 import org.springframework.orm.jpa.support.PersistenceAnnotationBeanPostProcessor;
 
 class InjectionTest {
@@ -99,11 +106,91 @@ class InjectionTest {
 
     record Misspelt(DistributedQueue<Order> ordres) {}
 
-    @Test
-    void aParameterWithAnotherNameDoesNotGetTheOnlyQueue() {
-        assertThatThrownBy(() ->
-                        run(beans -> beans.registerBean(Misspelt.class), TEST_NODE, "ngrid.queue.orders.codec=json"))
+    record Mistyped(DistributedQueue<String> orders) {}
+
+    @ParameterizedTest
+    @ValueSource(classes = {Misspelt.class, Mistyped.class})
+    void aParameterWithAWrongNameOrTypeGetsNoOtherQueue(Class<?> bean) {
+        assertThatThrownBy(
+                        () -> run(beans -> beans.registerBean(bean), TEST_NODE, SHOP, "ngrid.queue.names.codec=string"))
                 .hasRootCauseInstanceOf(NoSuchBeanDefinitionException.class);
+    }
+
+    static class OwnBeans {
+        @Bean
+        @Primary
+        DistributedQueue<String> audit(NGridNode node) {
+            return node.queue("audit", Codecs.string());
+        }
+
+        @Bean
+        DistributedMap<String, String> cache(NGridNode node) {
+            return node.map("cache", Codecs.string(), Codecs.string());
+        }
+
+        @Bean
+        String events() {
+            return "a bean with the name of a topic";
+        }
+
+        @Bean
+        List<String> selected(
+                DistributedQueue<String> orders,
+                DistributedQueue<String> newOrders,
+                DistributedQueue<String> kryo,
+                DistributedQueue<String> label,
+                DistributedQueue<String> audit,
+                @Qualifier("orders/eu") DistributedQueue<String> address,
+                @Qualifier("orders") ObjectProvider<DistributedQueue<String>> provider,
+                @Qualifier("orders") DistributedMap<String, String> map,
+                DistributedMap<String, String> byType,
+                DistributedTopic<String> events) {
+            return List.of(
+                    orders.name(),
+                    newOrders.name(),
+                    kryo.name(),
+                    label.name(),
+                    audit.name(),
+                    address.name(),
+                    provider.getObject().name(),
+                    map.name(),
+                    byType.name(),
+                    events.name());
+        }
+    }
+
+    @Test
+    void aNameSelectsTheObjectWhateverOtherBeansExist() {
+        try (var context = run(beans -> beans.registerBean(OwnBeans.class), TEST_NODE, """
+                ngrid.queue.orders.codec=string
+                ngrid.queue.new-orders.codec=string
+                ngrid.queue.kryo.codec=kryo
+                ngrid.queue.label.name=renamed
+                ngrid.queue[orders/eu].codec=string
+                ngrid.map.orders.value.codec=string
+                ngrid.topic.events.codec=string
+                """)) {
+            assertThat(context.getBean("selected"))
+                    .hasToString(
+                            "[orders, new-orders, kryo, renamed, audit, orders_x2F_eu, orders, orders, cache, events]");
+        }
+    }
+
+    record ByType(DistributedTopic<Order> topic, List<DistributedQueue<Order>> orders) {}
+
+    @Test
+    void theBeansHaveTheirTypeArguments() {
+        try (var context =
+                run(beans -> beans.registerBean(ByType.class), TEST_NODE, SHOP, "ngrid.topic.news.codec=string")) {
+            ByType bean = context.getBean(ByType.class);
+
+            assertThat(bean.topic().name()).isEqualTo("shipped");
+            assertThat(bean.orders().stream().map(DistributedQueue::name))
+                    .containsExactlyInAnyOrder("orders", "returns", "shipped.mail");
+            assertThat(context.getBeanNamesForType(
+                            ResolvableType.forClassWithGenerics(DistributedMap.class, String.class, Long.class)))
+                    .hasSize(1);
+        }
     }
 
     @Test

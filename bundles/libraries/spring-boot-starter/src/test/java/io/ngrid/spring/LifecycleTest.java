@@ -18,6 +18,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.ListenerHost;
 import io.ngrid.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -362,6 +363,40 @@ class LifecycleTest {
                 assertThat(context.getBean(GridLifecycle.class).check().summary())
                         .isEqualTo("refused, see the log: ngrid.queue.mail");
             }
+        }
+    }
+
+    @Test
+    void aWorkerOrSingletonThatIsOffNeedsNoBeanAndKeepsItsSubscription() {
+        try (var context = run(worker(events::add), TEST_NODE, WORKER, """
+                ngrid.worker.orderWorker.enabled=false
+                ngrid.topic.shipped.codec=string
+                ngrid.worker.mail.topic=shipped
+                ngrid.worker.mail.subscription=mail
+                ngrid.worker.mail.enabled=false
+                ngrid.singleton.poller.name=inbox
+                ngrid.singleton.poller.enabled=false
+                """)) {
+            NGridNode node = context.getBean(NGridNode.class);
+            node.topic("shipped", Codecs.string()).publish("parcel");
+
+            assertThat(((ListenerHost) node).workers().queues()).isEmpty();
+            assertThat(threads("ngrid-spring-keep-alive")).isEmpty();
+            assertThat(node.queue("shipped.mail", Codecs.string()).poll()).isEqualTo("parcel");
+        }
+    }
+
+    @Test
+    void aLazyListenerMayBeDeclaredWithAnotherType() {
+        QueueListener<String> listener = events::add;
+        try (var context = run(
+                beans -> beans.registerBean("orderWorker", Object.class, () -> listener),
+                TEST_NODE,
+                WORKER,
+                "spring.main.lazy-initialization=true")) {
+            orders(context).add("order");
+
+            await().until(() -> events.contains("order"));
         }
     }
 }

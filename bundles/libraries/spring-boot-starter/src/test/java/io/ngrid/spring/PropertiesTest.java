@@ -1,28 +1,38 @@
 package io.ngrid.spring;
 
 import static io.ngrid.spring.Applications.TEST_NODE;
+import static io.ngrid.spring.Applications.await;
 import static io.ngrid.spring.Applications.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.testing.TestNode;
+import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -44,6 +54,11 @@ class PropertiesTest {
             ngrid.worker.shipping.queue=order       | ngrid.worker.shipping.queue = order is not a declared queue
             ngrid.worker.shipping.concurrency=0     | ngrid.worker.shipping.concurrency = 0 is not allowed
             ngrid.worker.shiping.queue=orders       | ngrid.worker.shiping must name exactly one bean
+            ngrid.peers[1]=127.0.0.1:1              | [ngrid.peers[1]] were left unbound
+            ngrid.queue.orders.element.ttl=PT0.5S   | ngrid.queue.orders.element.ttl = PT0.5S is not allowed
+            ngrid.queue.orders.CODEC=string         | has another value
+            ngrid.worker.shiping.enabled=false      | ngrid.worker.shiping.queue
+            ngrid.enabled=perhaps                   | ngrid.enabled = perhaps is not allowed
             ngrid.schedule.nightly.cron=@daily      | ngrid.schedule.nightly.zone is missing
             """)
     void aWrongLineFailsTheStart(String line, String message) throws IOException {
@@ -133,6 +148,147 @@ class PropertiesTest {
                     .isEqualTo(6);
             assertThat(node.queueSettings("oders")).isEmpty();
             assertThat(node.queueSettings("mail")).isPresent();
+        }
+    }
+
+    /** The variables have the form NAME=VALUE, and spaces separate them. */
+    private static SpringApplication withVariables(String variables) {
+        Map<String, Object> values = new HashMap<>();
+        Stream.of(variables.split(" ")).map(pair -> pair.split("=", 2)).forEach(pair -> values.put(pair[0], pair[1]));
+        return with(new SystemEnvironmentPropertySource("systemEnvironment", values));
+    }
+
+    private static SpringApplication with(PropertySource<?> source) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().remove("systemEnvironment");
+        environment.getPropertySources().addLast(source);
+        SpringApplication application = Applications.application(beans -> {});
+        application.setEnvironment(environment);
+        return application;
+    }
+
+    private static QueueSettings settings(ConfigurableApplicationContext context, String queue) {
+        return context.getBean(NGridNode.class).queueSettings(queue).orElseThrow();
+    }
+
+    @Test
+    void indexedVariablesFormACluster() {
+        int[] ports = Ports.free(2);
+        String peers = "NGRID_PEERS_0=127.0.0.1:%d NGRID_PEERS_1=127.0.0.1:%d".formatted(ports[0], ports[1]);
+        String node = "ngrid.node.id=node-%1$d\nngrid.port=%1$d\nngrid.data.directory=%2$s/%1$d";
+        try (var first = run(withVariables(peers), node.formatted(ports[0], directory));
+                var second = run(withVariables(peers), node.formatted(ports[1], directory))) {
+            await().until(() -> Stream.of(first, second)
+                    .allMatch(context -> context.getBean(NGridNode.class).canServe()));
+            first.getBean(NGridNode.class).queue("orders", Codecs.string()).add("tea");
+
+            assertThat(second.getBean(NGridNode.class)
+                            .queue("orders", Codecs.string())
+                            .poll())
+                    .isEqualTo("tea");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NGRID_PEERS_0=127.0.0.1:1 NGRID_PEERS_2=127.0.0.1:2 | [ngrid.peers[2]] were left unbound
+            NGRID_PEERS=127.0.0.1:1 NGRID_PEERS_0=127.0.0.1:2   | has another value
+            NGRID_PEER=127.0.0.1:1                              | ngrid.peer is unknown
+            NGRID_PEERS_0_HOST=127.0.0.1                        | ngrid.peers[0].host is unknown
+            NGRID_QUEUE_AB_CAPACITY=1                           | could belong to
+            """)
+    void aVariableThatWouldBeLostFailsTheStart(String variables, String message) {
+        assertThatThrownBy(() -> run(
+                        withVariables(variables),
+                        TEST_NODE,
+                        "ngrid.queue.a-b.codec=string\nngrid.queue.a_b.codec=json"))
+                .hasStackTraceContaining(message);
+    }
+
+    @Test
+    void aListReplacesThatOfALowerSourceAndVariablesMayHaveAPrefix() throws IOException {
+        Path file = Files.writeString(directory.resolve("application.yaml"), """
+                ngrid.queue.orders-2:
+                  codec: kryo
+                  classes: [java.time.Instant, java.util.UUID]
+                """);
+        SpringApplication application = withVariables("SHOP_NGRID_QUEUE_ORDERS_2_CLASSES_0=java.time.Duration");
+        application.setEnvironmentPrefix("shop");
+
+        try (var context = run(application, TEST_NODE, "spring.config.location=" + file.toUri())) {
+            assertThat(settings(context, "orders-2").classes()).containsExactly("java.time.Duration");
+        }
+    }
+
+    @Test
+    void aSourceThatCannotListItsNamesIsAsked() {
+        PropertySource<Object> directoryService = new PropertySource<>("directory") {
+            @Override
+            public Object getProperty(String name) {
+                return name.equals("ngrid.node.id") ? "blue" : null;
+            }
+        };
+
+        try (var context = run(with(directoryService), TEST_NODE)) {
+            assertThat(context.getBean(NGridNode.class).id().value()).isEqualTo("blue");
+        }
+    }
+
+    @Test
+    void queuesWhoseNamesDifferOnlyInTheirSpellingStayApart() {
+        try (var context = run(beans -> {}, TEST_NODE, """
+                ngrid.queue.newOrders.capacity=1
+                ngrid.queue.new-orders.capacity=2
+                ngrid.queue.new_orders.capacity=3
+                """)) {
+            assertThat(Stream.of("newOrders", "new-orders", "new_orders")
+                            .map(name -> settings(context, name).capacity()))
+                    .containsExactly(1L, 2L, 3L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"90s", "PT1M30S", "90000"})
+    void aDurationHasTheFormsOfSpringBoot(String text) {
+        try (var context = run(beans -> {}, TEST_NODE, "ngrid.queue.P1D.element-ttl=" + text)) {
+            assertThat(settings(context, "P1D").deliveries().elementTtl()).isEqualTo(Duration.ofSeconds(90));
+        }
+    }
+
+    @Test
+    void yamlMayHaveOffAndTextOnSeveralLines() throws IOException {
+        Path file = Files.writeString(directory.resolve("application.yaml"), """
+                ngrid:
+                  test-node: "yes"
+                  handback: off
+                  storage.check.interval: off
+                  outbox.unknown-to-the-node: 1
+                  queue.reports.codec: string
+                  schedule.report:
+                    cron: 0,30 * * * *
+                    zone: UTC
+                    queue: reports
+                    element: |
+                      Dear \\${name},  hello
+                      again
+                """);
+
+        try (var context = run(beans -> {}, "spring.config.location=" + file.toUri())) {
+            context.getBean(TestNode.class).advance(Duration.ofMinutes(31));
+
+            assertThat(context.getBean("reports", DistributedQueue.class).poll())
+                    .isEqualTo("Dear ${name},  hello\nagain");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ngrid.outbox.table=jobs", "ngrid.enabled=false\nngrid.test-node=true\nngrid.queue.a.codec=json"
+            })
+    void theNodeIsOff(String properties) {
+        try (var context = run(beans -> {}, properties)) {
+            assertThat(context.getBeanNamesForType(NGridNode.class)).isEmpty();
+            assertThat(context.getBeanNamesForType(DistributedQueue.class)).isEmpty();
         }
     }
 
