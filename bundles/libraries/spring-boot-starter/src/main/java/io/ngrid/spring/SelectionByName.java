@@ -5,8 +5,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,7 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
         if (named.isPresent() && wanted == named.get().kind()) {
             return false; // another queue with the requested type arguments is not the one that was meant
         }
-        return super.isAutowireCandidate(bean, point) && !(isDeclared(bean.getBeanName()) && prefersOwnBean(point));
+        return super.isAutowireCandidate(bean, point) && !(isDeclared(bean.getBeanName()) && givesWay(point));
     }
 
     private Optional<Declaration<?>> named(List<Declaration<?>> possible, DependencyDescriptor point) {
@@ -82,12 +84,19 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
                         && method.isAnnotationPresent(Qualifier.class));
     }
 
-    /** Like an auto-configured bean, a declared one gives way to the application's own, if only the type selects. */
-    private boolean prefersOwnBean(DependencyDescriptor point) {
-        return !isQualified(point)
-                && written(point).toClass() == point.getDependencyType()
-                && Stream.of(beans.getBeanNamesForType(point.getResolvableType(), true, false))
-                        .anyMatch(name -> !isDeclared(name));
+    /**
+     * If only the type selects, a declared bean gives way to the application's own, as an auto-configured one does. A request for any map or
+     * collection, which a library may make, does not mean one in the cluster.
+     */
+    private boolean givesWay(DependencyDescriptor point) {
+        Class<?> wanted = point.getDependencyType();
+        if (isQualified(point)) {
+            return false;
+        }
+        return Set.of(Map.class, Collection.class, Iterable.class).contains(wanted)
+                || (written(point).toClass() == wanted
+                        && Stream.of(beans.getBeanNamesForType(point.getResolvableType(), true, false))
+                                .anyMatch(name -> !isDeclared(name)));
     }
 
     private boolean isDeclared(String name) {

@@ -18,6 +18,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,7 +177,8 @@ class InjectionTest {
         }
     }
 
-    record ByType(DistributedTopic<Order> topic, List<DistributedQueue<Order>> orders) {}
+    record ByType(
+            DistributedTopic<Order> topic, List<DistributedQueue<Order>> orders, Optional<Map<String, Long>> anyMap) {}
 
     @Test
     void theBeansHaveTheirTypeArguments() {
@@ -184,12 +186,48 @@ class InjectionTest {
                 run(beans -> beans.registerBean(ByType.class), TEST_NODE, SHOP, "ngrid.topic.news.codec=string")) {
             ByType bean = context.getBean(ByType.class);
 
+            assertThat(bean.anyMap()).isEmpty();
             assertThat(bean.topic().name()).isEqualTo("shipped");
             assertThat(bean.orders().stream().map(DistributedQueue::name))
                     .containsExactlyInAnyOrder("orders", "returns", "shipped.mail");
             assertThat(context.getBeanNamesForType(
                             ResolvableType.forClassWithGenerics(DistributedMap.class, String.class, Long.class)))
                     .hasSize(1);
+        }
+    }
+
+    static class OwnCodec {
+        @Bean
+        Codec<String> text() {
+            return new Codec<>() {
+                @Override
+                public String name() {
+                    return "text";
+                }
+
+                @Override
+                public byte[] encode(String value) {
+                    return Codecs.string().encode(value);
+                }
+
+                @Override
+                public String decode(byte[] bytes) {
+                    return Codecs.string().decode(bytes);
+                }
+            };
+        }
+
+        @Bean
+        String selected(DistributedQueue<String> byType) {
+            return byType.name();
+        }
+    }
+
+    @Test
+    void aCodecBeanDeterminesTheTypeArgument() {
+        try (var context =
+                run(beans -> beans.registerBean(OwnCodec.class), TEST_NODE, SHOP, "ngrid.queue.names.codec=text")) {
+            assertThat(context.getBean("selected")).isEqualTo("names");
         }
     }
 
