@@ -161,6 +161,17 @@
       <artifactId>ngrid-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The Actuator endpoint runs the routes of the console's HTTP API. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -57,7 +57,7 @@ record ArchitectureRules(String base) {
             Map.entry("console", List.of("api", "spi")),
             Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage", "amqp")),
             Map.entry("jmx", List.of("api", "spi", "management", "metrics")),
-            Map.entry("spring", List.of("api", "spi", "node", "json", "jmx", "metrics", "camel", "testing")),
+            Map.entry("spring", List.of("api", "spi", "node", "json", "jmx", "metrics", "console", "camel", "testing")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 

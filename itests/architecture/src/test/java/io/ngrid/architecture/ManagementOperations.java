@@ -20,7 +20,7 @@ import java.util.Set;
 final class ManagementOperations {
     record Row(Set<ManagedNode.Effect> effects, List<String> calls) {}
 
-    /** Calls that fail for every role: a create with other settings, a wrong confirmation, and a recovery, or its dry run, while there is a leader. */
+    /** Calls that fail for every role: a create with other settings, a wrong confirmation, the stop check of the only voter, and a recovery, or its dry run, while there is a leader. */
     static final List<String> REFUSED = List.of(
             "queue-create --element-ttl 1h q",
             "Cluster.createQueue q element.ttl=1h",
@@ -41,6 +41,8 @@ final class ManagementOperations {
             "Node.installRelease DIR/export ",
             "tls-apply --force DIR/export",
             "Cluster.applySetupFile DIR/export move-aside",
+            "Node.checkMayStop",
+            "GET may-stop",
             "force-recover",
             "force-recover --yes-lose-what-only-missing-nodes-have",
             "Node.forceRecover ");

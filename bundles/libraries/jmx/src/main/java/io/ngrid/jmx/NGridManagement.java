@@ -9,6 +9,7 @@ import io.ngrid.management.jmx.ServerRegistry;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.metrics.Exposition;
 import io.ngrid.spi.admin.ManagedNode;
+import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.view.NodeView;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.management.MBeanServer;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +155,15 @@ public final class NGridManagement implements AutoCloseable {
      */
     public Monitoring monitoring() {
         return requireOpen().monitoring();
+    }
+
+    /**
+     * For NGrid's Spring Boot starter; empty once this object is closed. Its result is not part of the API, and can change in any release.
+     *
+     * @hidden
+     */
+    public Optional<Management> service() {
+        return Optional.ofNullable(service);
     }
 
     private ManagementService requireOpen() {

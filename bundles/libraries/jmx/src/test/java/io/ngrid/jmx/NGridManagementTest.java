@@ -14,10 +14,12 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
+import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testing.TestNode;
+import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -82,6 +84,28 @@ class NGridManagementTest {
                             assertThat(((NodeView) node).events().toString()).contains("(unauthenticated)"));
         } catch (InterruptedException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aVoterMayStopOnlyWhileBothOthersRun() throws JMException {
+        try (TestCluster cluster =
+                new TestCluster(directory, 3, NGridNodes::start).start().awaitReady()) {
+            MBeanServer server = MBeanServerFactory.newMBeanServer();
+            var unused = NGridManagement.start(cluster.node(2), server);
+            NodeMXBean node =
+                    JMX.newMXBeanProxy(server, new ObjectName("io.ngrid:type=Node,node=node-2"), NodeMXBean.class);
+            await().atMost(Timeouts.HANG)
+                    .ignoreException(IllegalStateException.class)
+                    .until(() -> node.checkMayStop().equals("the cluster does not need this node"));
+
+            cluster.stop(1);
+
+            await().atMost(Timeouts.HANG)
+                    .untilAsserted(() -> assertThatThrownBy(node::checkMayStop)
+                            .isInstanceOf(IllegalStateException.class)
+                            .hasMessage("this node may not stop now: writes need 2 of 3 voters, and 1 would remain:"
+                                    + " node-1 is unreachable"));
         }
     }
 

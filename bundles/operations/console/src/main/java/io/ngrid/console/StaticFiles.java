@@ -13,10 +13,6 @@ import java.util.regex.Pattern;
 
 /** Serves the page from the bundle. The files hold no data, so they need no login. */
 final class StaticFiles {
-    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
-    private static final Map<String, String> LIBRARIES =
-            Map.of("/lib/uPlot.esm.js", UPLOT + "uPlot.esm.js", "/lib/uPlot.min.css", UPLOT + "uPlot.min.css");
-
     /** No segment starts with a dot, so a path cannot leave the directory. */
     private static final Pattern FILE = Pattern.compile("(?:/[\\w-][\\w.-]*){1,8}\\.([a-z]+)");
 
@@ -45,7 +41,7 @@ final class StaticFiles {
         if (type == null) {
             throw missing(path);
         }
-        try (InputStream in = StaticFiles.class.getResourceAsStream(LIBRARIES.getOrDefault(path, "/web" + path))) {
+        try (InputStream in = StaticFiles.class.getResourceAsStream("/web" + path)) {
             if (in == null) {
                 throw missing(path);
             }

@@ -62,6 +62,14 @@ class ApiTest {
     }
 
     @Test
+    void theOnlyVoterMayNotStop() {
+        await().until(console.node::canServe);
+        TestConsole.Reply reply = console.get("may-stop", "");
+        assertThat(reply.error()).isEqualTo("409 needed");
+        assertThat(reply.body().get("message").asText()).isEqualTo("writes need 1 of 1 voters, and 0 would remain");
+    }
+
+    @Test
     void aDeadLetterHasTheStackTraceOfItsWorker() {
         DistributedQueue<String> queue = console.node.queue(
                 QueueSettings.of("traced", "string").with(DeliverySettings.UNSET.withMaxDeliveries(1)),

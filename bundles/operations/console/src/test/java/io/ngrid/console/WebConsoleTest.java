@@ -158,6 +158,7 @@ class WebConsoleTest {
                 .doesNotContain("queue/purge", "policy/changes")
                 .endsWith("],\"user\":\"viewer\"}");
         assertThat(console.get("overview", "").error()).isEqualTo("503 no-node");
+        assertThat(console.get("may-stop", "").ok().get("result").asText()).isEqualTo("no node is running here");
     }
 
     @Test

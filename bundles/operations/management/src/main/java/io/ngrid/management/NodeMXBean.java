@@ -246,6 +246,12 @@ public interface NodeMXBean {
     List<String> check();
 
     @Description(
+            value = "Succeeds if the cluster keeps serving without this node, and otherwise fails with the reason."
+                    + " It can take some seconds, and reserves nothing.",
+            reads = true)
+    String checkMayStop();
+
+    @Description(
             value =
                     "Verifies all files of the node without changing them. Returns one tab-separated line per file"
                             + " (file, content, records, bytes, verdict, note), then 'verify: OK ...' or 'verify: CORRUPT ...'.",

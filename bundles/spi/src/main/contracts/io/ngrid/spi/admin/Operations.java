@@ -26,8 +26,8 @@ public final class Operations {
             new Operation(
                     VIEWER,
                     as("check"),
-                    as("Node.check"),
-                    none("`GET overview` has the findings, and probes run `bin/ngrid-check`")),
+                    as("Node.check", "Node.checkMayStop"),
+                    as("GET may-stop")),
             new Operation(VIEWER, as("node-list", "node-stats"), ATTRIBUTES, as("GET nodes")),
             new Operation(VIEWER, as("consumer-list"), ATTRIBUTES, as("GET consumers")),
             new Operation(

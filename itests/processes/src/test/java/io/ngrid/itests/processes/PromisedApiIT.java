@@ -55,10 +55,11 @@ class PromisedApiIT {
         Pattern types = Pattern.compile(PROMISED);
         ClassFilter relevant = type -> types.matcher(type.getName()).matches() || mayBeASupertype(type);
         options.getFilters().getIncludes().add(relevant);
-        // This method is public only for the Spring Boot starter.
+        // These methods are public only for the Spring Boot starter.
         options.getFilters()
                 .getExcludes()
                 .add(new JavadocLikeBehaviorFilter("io.ngrid.jmx.NGridManagement#monitoring()"));
+        options.getFilters().getExcludes().add(new JavadocLikeBehaviorFilter("io.ngrid.jmx.NGridManagement#service()"));
         List<JApiClass> promised = new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
                         .filter(type -> type.getFullyQualifiedName().matches(PROMISED))

@@ -9,47 +9,27 @@ import io.ngrid.console.http.HttpException;
 import io.ngrid.console.http.Parameters;
 import io.ngrid.console.http.Request;
 import io.ngrid.console.http.Response;
+import io.ngrid.spi.admin.Json;
 import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.Operations;
+import io.ngrid.spi.admin.Role;
 import io.ngrid.spi.view.Actor;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates, authorizes and runs the requests under {@code /ngrid/api/}. */
 public final class Api {
-    static final List<Route> ROUTES = Stream.of(
-                    MonitoringRoutes.ALL,
-                    QueueRoutes.ALL,
-                    SearchRoutes.ALL,
-                    TopicRoutes.ALL,
-                    MapRoutes.ALL,
-                    ScheduleRoutes.ALL,
-                    ConnectionRoutes.ALL,
-                    PolicyRoutes.ALL,
-                    ClusterRoutes.ALL)
-            .flatMap(List::stream)
-            .toList();
-
     private static final int MAX_BODY_BYTES = 1 << 20;
     private static final int MAX_LOGIN_BYTES = 4 << 10;
-
-    /** Reads have their own limit, so that pages that poll cannot keep an operator from making a change. */
-    private final ConcurrencyLimit reads = new ConcurrencyLimit(8, "reads from the cluster");
-
-    private final ConcurrencyLimit changes = new ConcurrencyLimit(8, "changes");
-
-    /** Separate, because these requests hold their permit for seconds even on a healthy cluster. */
-    private final ConcurrencyLimit waits = new ConcurrencyLimit(16, "requests for the status of a search");
 
     /** A login is the only body that is read from an unknown client, which may send it slowly. */
     private final ConcurrencyLimit logins = new ConcurrencyLimit(8, "logins");
 
     private final Supplier<Optional<Management>> management;
+    private final Dispatcher dispatcher;
     private final Authenticator authenticator;
 
     /**
@@ -59,6 +39,9 @@ public final class Api {
      */
     public Api(Supplier<Optional<Management>> management, Authenticator authenticator) {
         this.management = management;
+        this.dispatcher = new Dispatcher(
+                management,
+                "no NGrid node is running in this container; if it does not start, see ngrid:status and the log");
         this.authenticator = authenticator;
     }
 
@@ -84,7 +67,7 @@ public final class Api {
     }
 
     private Response logIn(Request request) {
-        Parameters parameters = logins.run(() -> Parameters.of(request, MAX_LOGIN_BYTES, () -> node().json()));
+        Parameters parameters = logins.run(() -> Parameters.of(request, MAX_LOGIN_BYTES, () -> dispatcher.node().json()));
         Authenticator.Login login = authenticator.logIn(request, parameters.text("user"), parameters.text("password"));
         return session(login.user()).with("Set-Cookie", login.cookie());
     }
@@ -95,7 +78,7 @@ public final class Api {
         fields.put("role", user.role().toString());
         fields.put(
                 "routes",
-                ROUTES.stream()
+                Dispatcher.ROUTES.stream()
                         .filter(route -> user.role().includes(route.role()))
                         .map(Route::name)
                         .toList());
@@ -109,58 +92,27 @@ public final class Api {
     }
 
     private Response dispatch(User user, String path, Request request) {
-        Route route = find(path, method(request));
-        if (!user.role().includes(route.role())) {
-            throw Failure.FORBIDDEN.exception(path + " needs the role " + route.role() + ", but user "
-                    + Printable.value(user.name()) + " has the role " + user.role());
-        }
-        return switch (route.kind()) {
-            case MONITOR -> run(route, user, request);
-            case READ -> reads.run(() -> run(route, user, request));
-            case WAIT -> waits.run(() -> run(route, user, request));
-            case CHANGE -> changes.run(() -> run(route, user, request));
-        };
-    }
+        return dispatcher.dispatch(method(request), path, new Dispatcher.Client() {
+            @Override
+            public Actor authorize(String route) {
+                Role role = Operations.roleOfRoute(route);
+                if (!user.role().includes(role)) {
+                    throw Failure.FORBIDDEN.exception(path + " needs the role " + role + ", but user "
+                            + Printable.value(user.name()) + " has the role " + user.role());
+                }
+                return new Actor(user.name(), Actor.Channel.HTTP);
+            }
 
-    private Response run(Route route, User user, Request request) {
-        Management node = node();
-        Parameters parameters = Parameters.of(request, MAX_BODY_BYTES, node::json);
-        if (!route.parameters().contains(Route.SETTINGS) && !route.parameters().contains(Route.OPTIONS)) {
-            parameters.allowOnly(route.parameters());
-        }
-        try {
-            Object result =
-                    route.handler().apply(new Call(node, new Actor(user.name(), Actor.Channel.HTTP), parameters));
-            return Response.json(200, node.json().write(result));
-        } catch (RuntimeException e) {
-            throw Failures.translate(e, route.kind() == Route.Kind.CHANGE);
-        }
-    }
-
-    private Management node() {
-        return management
-                .get()
-                .orElseThrow(
-                        () -> Failure.NO_NODE.exception(
-                                "no NGrid node is running in this container; if it does not start, see ngrid:status and the log"));
-    }
-
-    private static Route find(String path, String method) {
-        List<Route> routes =
-                ROUTES.stream().filter(route -> route.path().equals(path)).toList();
-        if (routes.isEmpty()) {
-            throw Failure.NOT_FOUND.exception("there is no route " + Printable.value(path));
-        }
-        return routes.stream()
-                .filter(route -> route.method().equals(method))
-                .findFirst()
-                .orElseThrow(
-                        () -> wrongMethod(routes.stream().map(Route::method).collect(Collectors.joining(", "))));
+            @Override
+            public Parameters parameters(Supplier<Json> json) {
+                return Parameters.of(request, MAX_BODY_BYTES, json);
+            }
+        });
     }
 
     private static Request require(String method, Request request) {
         if (!method(request).equals(method)) {
-            throw wrongMethod(method);
+            throw Dispatcher.wrongMethod(method);
         }
         return request;
     }
@@ -168,12 +120,5 @@ public final class Api {
     /** The server omits the body of a response to HEAD. */
     private static String method(Request request) {
         return request.method().equals("HEAD") ? "GET" : request.method();
-    }
-
-    private static HttpException wrongMethod(String methods) {
-        String allowed = methods.replace("GET", "GET, HEAD");
-        return Failure.METHOD_NOT_ALLOWED
-                .exception("this route takes " + allowed)
-                .with("Allow", allowed);
     }
 }

@@ -6,14 +6,18 @@ import io.ngrid.api.NodeId;
 import io.ngrid.console.http.Failure;
 import io.ngrid.spi.view.RefusedException;
 import io.ngrid.spi.view.Transferred;
+import io.ngrid.spi.view.HealthCheck;
 import java.util.List;
 import java.util.function.Function;
 
 /** The cluster operations that neither name a file on the node nor weaken durability. */
 final class ClusterRoutes {
+    static final String MAY_STOP = "may-stop";
+
     private static final List<String> NODE = List.of("node");
 
     static final List<Route> ALL = List.of(
+            new Route("GET", MAY_STOP, Route.Kind.WAIT, List.of(), ClusterRoutes::mayStop),
             change("cluster/transfer-leadership", NODE, ClusterRoutes::transfer),
             change("cluster/promote", NODE, call -> result(call.cluster().promote(call.text("node")))),
             change("cluster/remove", NODE, call -> result(call.cluster().remove(call.text("node")))),
@@ -38,6 +42,15 @@ final class ClusterRoutes {
                 throw Failure.FAILED.outcomeUnknown(e.getMessage());
             }
         });
+    }
+
+    /** A refusal is not a 503, because a proxy could repeat that request on another node, whose answer differs. */
+    private static Object mayStop(Call call) {
+        HealthCheck check = call.monitoring().mayStop();
+        if (!check.ok()) {
+            throw Failure.NEEDED.exception(check.detail());
+        }
+        return result(check.detail());
     }
 
     private static Object breakLock(Call call) {

@@ -52,7 +52,7 @@ final class Failures {
         if (e instanceof OutcomeUnknownException) {
             return change ? Failure.OUTCOME_UNKNOWN.outcomeUnknown(message) : Failure.UNAVAILABLE.exception(message);
         }
-        LOG.warn("a console request failed", Printable.trace(e));
+        LOG.warn("a request to the HTTP API failed", Printable.trace(e));
         String text = Objects.requireNonNullElse(message, e.getClass().getName()) + "; see the node's log";
         return change ? Failure.INTERNAL.outcomeUnknown(text) : Failure.INTERNAL.exception(text);
     }

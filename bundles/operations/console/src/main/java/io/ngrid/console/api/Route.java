@@ -25,7 +25,7 @@ record Route(String method, String path, Kind kind, List<String> parameters, Fun
     enum Kind {
         MONITOR,
         READ,
-        /** Waits for background work on this node. */
+        /** Waits for some seconds at most, for background work or for the heartbeats of other nodes. */
         WAIT,
         CHANGE
     }

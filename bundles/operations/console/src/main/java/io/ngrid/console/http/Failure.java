@@ -15,6 +15,7 @@ public enum Failure {
     METHOD_NOT_ALLOWED(405),
     REJECTED(409),
     FAILED(409),
+    NEEDED(409),
     TOO_LARGE(413),
     UNSUPPORTED_TYPE(415),
     UNKNOWN_HOST(421),

@@ -53,6 +53,11 @@ public final class Parameters {
         }
     }
 
+    /** Wraps parameters that a web framework has already decoded. */
+    public static Parameters of(Map<String, String> values) {
+        return new Parameters(values);
+    }
+
     private static Parameters form(byte[] encoded) {
         String text = new String(encoded, StandardCharsets.ISO_8859_1);
         if (text.startsWith("{")) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RoutesTest {
     @Test
     void everyRouteIsDeclaredInOperations() {
-        assertThat(Api.ROUTES)
+        assertThat(Dispatcher.ROUTES)
                 .map(Route::name)
                 .containsExactlyInAnyOrderElementsOf(Operations.ALL.stream()
                         .flatMap(operation -> operation.http().names().stream())

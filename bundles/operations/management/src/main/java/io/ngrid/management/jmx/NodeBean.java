@@ -5,6 +5,7 @@ import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Selection;
+import io.ngrid.spi.view.HealthCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,6 +83,15 @@ final class NodeBean extends NodeAttributes implements NotificationEmitter {
     public List<String> check() {
         voidOperation(management.monitoring()::statusNow);
         return getChecks();
+    }
+
+    @Override
+    public String checkMayStop() {
+        HealthCheck check = operation(management.monitoring()::mayStop);
+        if (!check.ok()) {
+            throw new IllegalStateException("this node may not stop now: " + check.detail());
+        }
+        return check.detail();
     }
 
     @Override
