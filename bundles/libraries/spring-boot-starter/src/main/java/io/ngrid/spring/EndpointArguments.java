@@ -28,7 +28,7 @@ record EndpointArguments(Map<String, Object> values) {
                         EndpointArguments.class, () -> new EndpointArguments(context.getArguments()))));
     }
 
-    /** Actuator lets a parameter replace the selector, which would evade the application's security rules for paths. */
+    /** Spring Boot 3.5 lets a parameter replace the selector, which would evade the application's security rules for paths. */
     void requireRouteFromPath() {
         if (values.containsKey(ROUTE) && !(values.get(ROUTE) instanceof String[])) {
             throw Failure.INVALID.exception("there is no parameter " + ROUTE + "; name the route in the path");

@@ -159,7 +159,8 @@ class EndpointTest {
             }
             assertThat(orders).hasSize(3);
             assertThat(shop.get("queue/settings?queue=orders").body()).contains("\"max.deliveries\":\"10\"");
-            await().untilAsserted(() -> assertThat(shop.get("events?filter=http").body())
+            await().untilAsserted(() -> assertThat(
+                            shop.get("events?filter=http").body())
                     .contains(Stream.of("element-retry", "queue-redrive", "queue-set")
                             .map(action -> "\"user\":\"(unauthenticated)\",\"channel\":\"HTTP\",\"action\":\"" + action)
                             .toList()));
@@ -207,9 +208,6 @@ class EndpointTest {
             assertError(shop.post("queue/redrive", "{}"), 400, "queue is missing");
             assertError(shop.post("queue/set", "{'queue': 'orders', 'capacty': 1}"), 400, "capacty");
             assertError(shop.get("queue?queue=orders&queue=other"), 400, "must have a single value");
-            assertError(shop.get("may-stop?route=nodes"), 400, "name the route in the path");
-            assertError(shop.get("?route=nodes"), 400, "name the route in the path");
-            assertError(shop.post("queue/pause", "{'queue': 'orders', 'route': 'queue/purge'}"), 400, "in the path");
             assertError(shop.get("queue/redrive?queue=orders"), 405, "takes POST");
             assertError(shop.get("status"), 404, "there is no route status");
             assertError(shop.get("queue?queue=ordres"), 404, "there is no queue ordres");
@@ -220,6 +218,15 @@ class EndpointTest {
             shop.context().getBean(NGridNode.class).close();
             assertError(shop.get(""), 503, "the node of this instance is closed");
             assertThat(shop.get("may-stop")).hasToString("200 {\"result\":\"no node is running here\"}");
+        }
+    }
+
+    @Test
+    void aParameterCannotReplaceTheRoute() {
+        try (var shop = start(ALL, WRITE)) {
+            assertError(shop.get("may-stop?route=nodes"), 400, "name the route in the path");
+            assertError(shop.get("?route=nodes"), 400, "name the route in the path");
+            assertError(shop.post("queue/pause", "{'queue': 'orders', 'route': 'queue/purge'}"), 400, "in the path");
         }
     }
 

@@ -63,7 +63,8 @@ final class SimulatedKubernetes implements AutoCloseable {
         api = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         api.createContext("/", this::answer);
         api.start();
-        Files.writeString(directory.resolve("kubectl"), """
+        Files.writeString(
+                directory.resolve("kubectl"), """
                 #!/bin/sh
                 printf '%%s\\n' "$@" | curl -s --fail-with-body --data-binary @- http://127.0.0.1:%d/
                 """.formatted(api.getAddress().getPort()));
@@ -153,7 +154,8 @@ final class SimulatedKubernetes implements AutoCloseable {
                     : requireNonNull(Map.of("metadata.name", pod, "metadata.namespace", "default")
                             .get(field(item + ".valueFrom.fieldRef.fieldPath")));
             for (Map.Entry<String, Object> earlier : variables.entrySet()) {
-                value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue().toString());
+                value = value.replace(
+                        "$(" + earlier.getKey() + ")", earlier.getValue().toString());
             }
             variables.put(field(item + ".name"), value);
         }

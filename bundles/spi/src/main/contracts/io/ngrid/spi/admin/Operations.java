@@ -23,11 +23,7 @@ public final class Operations {
     public static final List<Operation> ALL = List.of(
             // Monitoring
             new Operation(VIEWER, as("status", "findings"), as("Cluster.showOverview"), as("GET overview")),
-            new Operation(
-                    VIEWER,
-                    as("check"),
-                    as("Node.check", "Node.checkMayStop"),
-                    as("GET may-stop")),
+            new Operation(VIEWER, as("check"), as("Node.check", "Node.checkMayStop"), as("GET may-stop")),
             new Operation(VIEWER, as("node-list", "node-stats"), ATTRIBUTES, as("GET nodes")),
             new Operation(VIEWER, as("consumer-list"), ATTRIBUTES, as("GET consumers")),
             new Operation(

@@ -44,7 +44,7 @@ class SpringBootEndpointIT {
 
         assertThat(get("")).startsWith("200 ").contains("\"writesAllowed\":true", "\"findings\":[");
         assertThat(get("/may-stop")).startsWith("409 ").contains("writes need 1 of 1 voters");
-        assertThat(get("/may-stop?route=nodes")).startsWith("400 ");
+        assertThat(get("/may-stop?route=nodes")).as("the path selects the route").startsWith("409 ");
         assertThat(post("/queue/create", "{'queue': 'notes'}"))
                 .startsWith("403 ")
                 .contains("management.endpoint.ngrid.access=unrestricted");
@@ -62,8 +62,8 @@ class SpringBootEndpointIT {
 
         assertThat(get("/queue/settings?queue=notes")).contains("\"max.deliveries\":\"7\"");
         assertThat(get("/elements?queue=notes")).contains("\"text\":\"******\"").doesNotContain("secret");
-        await().atMost(Timeouts.HANG).until(() -> get("/events")
-                .contains("\"channel\":\"HTTP\",\"action\":\"queue-set\""));
+        await().atMost(Timeouts.HANG)
+                .until(() -> get("/events").contains("\"channel\":\"HTTP\",\"action\":\"queue-set\""));
     }
 
     private void start(String... properties) throws IOException {

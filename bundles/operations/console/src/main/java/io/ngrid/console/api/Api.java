@@ -67,7 +67,8 @@ public final class Api {
     }
 
     private Response logIn(Request request) {
-        Parameters parameters = logins.run(() -> Parameters.of(request, MAX_LOGIN_BYTES, () -> dispatcher.node().json()));
+        Parameters parameters = logins.run(() ->
+                Parameters.of(request, MAX_LOGIN_BYTES, () -> dispatcher.node().json()));
         Authenticator.Login login = authenticator.logIn(request, parameters.text("user"), parameters.text("password"));
         return session(login.user()).with("Set-Cookie", login.cookie());
     }

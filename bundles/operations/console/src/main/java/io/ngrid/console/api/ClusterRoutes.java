@@ -4,9 +4,9 @@ import static io.ngrid.console.api.Route.result;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.console.http.Failure;
+import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.RefusedException;
 import io.ngrid.spi.view.Transferred;
-import io.ngrid.spi.view.HealthCheck;
 import java.util.List;
 import java.util.function.Function;
 
