@@ -221,6 +221,7 @@ class EndpointTest {
         }
     }
 
+    /** Spring Boot 4.2 ignores such a parameter. */
     @Test
     void aParameterCannotReplaceTheRoute() {
         try (var shop = start(ALL, WRITE)) {
