@@ -44,7 +44,9 @@ class SpringBootEndpointIT {
 
         assertThat(get("")).startsWith("200 ").contains("\"writesAllowed\":true", "\"findings\":[");
         assertThat(get("/may-stop")).startsWith("409 ").contains("writes need 1 of 1 voters");
-        assertThat(get("/may-stop?route=nodes")).as("the path selects the route").startsWith("409 ");
+        assertThat(get("/may-stop?route=nodes"))
+                .as("the path selects the route")
+                .startsWith("409 ");
         assertThat(post("/queue/create", "{'queue': 'notes'}"))
                 .startsWith("403 ")
                 .contains("management.endpoint.ngrid.access=unrestricted");
