@@ -89,7 +89,7 @@
     <h2.version>2.5.252</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <mariadb.version>4.0.0</mariadb.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.14</postgresql.version>
     <guava.testlib.version>33.7.2-jre</guava.testlib.version>
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9</asm.version>

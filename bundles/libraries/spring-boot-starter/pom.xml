@@ -190,6 +190,11 @@
       <artifactId>ngrid-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The Actuator endpoint runs the routes of the console's HTTP API. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-console</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -122,8 +122,9 @@ final class OutboxTable {
     private static void delete(Connection connection, SentBatch sent) throws SQLException {
         if (!sent.ids().isEmpty()) {
             try (Statement statement = connection.createStatement()) {
-                statement.executeUpdate(
-                        "DELETE FROM ngrid_outbox WHERE id IN " + list(sent.ids()) + " AND token IN " + list(sent.tokens()));
+                // Only MariaDB executes these comments. It would otherwise scan a small table, and wait for every open transaction with a row in it.
+                statement.executeUpdate("DELETE /*! ngrid_outbox */ FROM ngrid_outbox /*! FORCE INDEX (PRIMARY) */"
+                        + " WHERE id IN " + list(sent.ids()) + " AND token IN " + list(sent.tokens()));
             }
         }
     }

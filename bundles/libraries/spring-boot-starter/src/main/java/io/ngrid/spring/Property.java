@@ -23,8 +23,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 record Property(String path, String index, String value, String origin, boolean variable) {
     private static final Pattern NAME = Pattern.compile("(?i)ngrid[._](.+?)(\\[\\d+])?");
 
-    /** The manual's JMS applications and the outbox read these themselves. */
-    private static final Pattern OF_OTHERS = Pattern.compile("(?i)nodes|user|password|outbox[._].*");
+    /** The manual's JMS applications read these themselves. */
+    private static final Pattern OF_OTHERS = Pattern.compile("(?i)nodes|user|password");
 
     /** Only variables get Spring Boot's form of their names, because it would merge the queues {@code a-b} and {@code a_b}. */
     static Stream<Property> in(ConfigurationPropertySource source) {

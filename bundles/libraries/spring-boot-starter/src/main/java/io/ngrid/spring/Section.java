@@ -89,6 +89,9 @@ final class Section {
 
     /** Writes a Boolean or duration of Spring Boot in NGrid's syntax. YAML has turned {@code off} into {@code false}. */
     private static String translated(String text) {
+        if (text.matches("[+-]?\\d+")) {
+            return text; // as milliseconds, a time to live that was meant in seconds would discard elements
+        }
         try {
             return switch (text.toLowerCase(Locale.ROOT)) {
                 case "false" -> "off";

@@ -14,6 +14,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
@@ -122,7 +123,7 @@ class ListenerTransactionTest {
     }
 
     private boolean isStored(long sequence) {
-        return input.admin().get(sequence).isPresent();
+        return input.admin().get(sequence).filter(each -> each.state() != ElementState.DEAD).isPresent();
     }
 
     private List<String> inTransaction(Consumer<Delivery<String>> body) {

@@ -56,6 +56,7 @@ class PropertiesTest {
             ngrid.worker.shiping.queue=orders       | ngrid.worker.shiping must name exactly one bean
             ngrid.peers[1]=127.0.0.1:1              | [ngrid.peers[1]] were left unbound
             ngrid.queue.orders.element.ttl=PT0.5S   | ngrid.queue.orders.element.ttl = PT0.5S is not allowed
+            ngrid.queue.orders.element.ttl=3600     | ngrid.queue.orders.element.ttl = 3600 is not allowed
             ngrid.queue.orders.CODEC=string         | has another value
             ngrid.worker.shiping.enabled=false      | ngrid.worker.shiping.queue
             ngrid.enabled=perhaps                   | ngrid.enabled = perhaps is not allowed
@@ -248,7 +249,7 @@ class PropertiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"90s", "PT1M30S", "90000"})
+    @ValueSource(strings = {"90s", "PT1M30S", "90000ms"})
     void aDurationHasTheFormsOfSpringBoot(String text) {
         try (var context = run(beans -> {}, TEST_NODE, "ngrid.queue.P1D.element-ttl=" + text)) {
             assertThat(settings(context, "P1D").deliveries().elementTtl()).isEqualTo(Duration.ofSeconds(90));
@@ -262,7 +263,6 @@ class PropertiesTest {
                   test-node: "yes"
                   handback: off
                   storage.check.interval: off
-                  outbox.unknown-to-the-node: 1
                   queue.reports.codec: string
                   schedule.report:
                     cron: 0,30 * * * *
@@ -283,7 +283,7 @@ class PropertiesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"ngrid.outbox.table=jobs", "ngrid.enabled=false\nngrid.test-node=true\nngrid.queue.a.codec=json"
+            strings = {"ngrid.user=client", "ngrid.enabled=false\nngrid.test-node=true\nngrid.queue.a.codec=json"
             })
     void theNodeIsOff(String properties) {
         try (var context = run(beans -> {}, properties)) {
