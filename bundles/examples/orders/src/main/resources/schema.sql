@@ -1,2 +1,3 @@
-create table if not exists sales (id bigint primary key, item varchar(100) not null, price bigint not null);
+-- An order has no price until the worker has handled it.
+create table if not exists orders (id bigint primary key, item varchar(100) not null, price bigint);
 create table if not exists reports (token bigint primary key, orders bigint not null, cents bigint not null);

@@ -22,6 +22,6 @@ public class OrderWorker implements QueueListener<Order> {
             throw new IllegalStateException(order.item() + " has no price");
         }
         // An order can be delivered twice, so the statement must be safe to repeat.
-        database.update("merge into sales key (id) values (?, ?, ?)", order.id(), order.item(), price);
+        database.update("update orders set price = ? where id = ?", price, order.id());
     }
 }

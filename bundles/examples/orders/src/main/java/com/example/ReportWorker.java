@@ -22,7 +22,8 @@ public class ReportWorker implements QueueListener<String> {
     public void onElement(String schedule) throws InterruptedException {
         // After a slow run, two instances can each have an element. The tokens of the lock order their reports.
         try (HeldLock held = lock.acquire()) {
-            database.update("insert into reports select ?, count(*), coalesce(sum(price), 0) from sales", held.token());
+            database.update(
+                    "insert into reports select ?, count(price), coalesce(sum(price), 0) from orders", held.token());
         }
     }
 }

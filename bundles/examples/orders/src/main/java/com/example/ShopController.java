@@ -1,8 +1,6 @@
 package com.example;
 
 import io.ngrid.api.DistributedMap;
-import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.OfferOptions;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -13,20 +11,12 @@ import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 public class ShopController {
-    private final DistributedQueue<Order> orders;
     private final DistributedMap<String, Long> prices;
     private final JdbcTemplate database;
 
-    ShopController(DistributedQueue<Order> orders, DistributedMap<String, Long> prices, JdbcTemplate database) {
-        this.orders = orders;
+    ShopController(DistributedMap<String, Long> prices, JdbcTemplate database) {
         this.prices = prices;
         this.database = database;
-    }
-
-    /** A client that gets no answer can repeat the request on any instance. */
-    @PutMapping("/orders/{id}")
-    public void order(@PathVariable long id, @RequestParam String item) {
-        orders.offer(new Order(id, item), OfferOptions.NONE.withDeduplicationKey("order-" + id));
     }
 
     @PutMapping("/prices/{item}")
@@ -36,7 +26,7 @@ public class ShopController {
 
     @GetMapping("/sales")
     public List<Long> sales() {
-        return database.queryForList("select id from sales order by id", Long.class);
+        return database.queryForList("select id from orders where price is not null order by id", Long.class);
     }
 
     @GetMapping("/report")
