@@ -87,6 +87,23 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-outbox</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -501,7 +518,7 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- The same, and SpringBootClusterIT runs it. -->
+        <!-- The same, and OrderInstances runs it. -->
         <dependency>
           <groupId>com.example</groupId>
           <artifactId>orders</artifactId>
@@ -604,7 +621,7 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- The same, and SpringBootClusterIT runs it. -->
+        <!-- The same, and OrderInstances runs it. -->
         <dependency>
           <groupId>com.example</groupId>
           <artifactId>orders</artifactId>
