@@ -5,6 +5,7 @@ import io.ngrid.benchmarks.cluster.FailoverBench;
 import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.everyday.EverydayBench;
+import io.ngrid.benchmarks.outbox.OutboxBench;
 import io.ngrid.benchmarks.peers.PeersBench;
 import io.ngrid.benchmarks.peers.RatioPlot;
 import io.ngrid.benchmarks.scale.Goal;
@@ -30,6 +31,7 @@ public final class Bench {
                    bench everyday [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--karaf]
                    bench shaped [--quick] [--only TEXT]... [--skip TEXT]... [--etcd FILE] [--out DIR]
+                   bench outbox [--quick] [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                    bench cold-start [--quick] [--out DIR]
                    bench scale [--quick] [--only TEXT]... [--out DIR]
                    bench failover [--kills N] [--out DIR]
@@ -40,6 +42,8 @@ public final class Bench {
                            and a map listener, in 9 rounds of 500 ms (3 of 250 with --quick). Needs Linux
               shaped       overload clusters on ports of 10, 100 and 1000 Mbit/s, and compare them with release 1.11.0 and
                            etcd. Takes about nine minutes; --quick only tests the set-up. Needs Linux and iproute2
+              outbox       compare transactions that use the outbox with their inserts alone, in 7 rounds of 1400 ms after a
+                           warm-up of 70 s (2 of 250 with --quick). Needs Debian's package postgresql
               cold-start   measure latency and throughput in the first 30 s of one node and of three (3 s with --quick)
               scale        fill one node with dead letters, delayed elements, keys and queues, first to a tenth of the
                            full size, where --quick stops
@@ -79,7 +83,7 @@ public final class Bench {
         }
         int kills = (int) number(option(remaining, "--kills"));
         String command = String.join(" ", arguments);
-        boolean isPaced = remaining.contains("everyday") || remaining.contains("peers");
+        boolean isPaced = remaining.contains("everyday") || remaining.contains("peers") || remaining.contains("outbox");
         long round = isPaced ? number(option(remaining, "--round")) : 0;
         int rounds = isPaced ? (int) number(option(remaining, "--rounds")) : 0;
         long warmUp = isPaced ? number(option(remaining, "--warm-up")) : 0;
@@ -98,6 +102,10 @@ public final class Bench {
         }
         if (remaining.remove("shaped")) {
             shaped(remaining, only, quick, out, command);
+            return;
+        }
+        if (remaining.equals(List.of("outbox"))) {
+            new OutboxBench(adjusted.apply(quick ? OutboxBench.QUICK : OutboxBench.FULL), out).run(command);
             return;
         }
         if (remaining.equals(List.of("cold-start"))) {
