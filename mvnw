@@ -33,7 +33,7 @@ set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
 # Added for NGrid. Keep these lines when you update the wrapper.
-sh "$(dirname "$0")/.mvn/check-platform" "$@"
+sh "$(dirname "$0")/.mvn/check-platform"
 [ ! -f "$(dirname "$0")/.mvn/prepare" ] || . "$(dirname "$0")/.mvn/prepare"
 
 # OS specific support.

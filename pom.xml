@@ -30,7 +30,10 @@
   </modules>
 
   <properties>
+    <!-- Karaf 4.4 does not start on Java 24 or later, so the product must run on older releases. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The oldest JDK that may run Maven. The tutorials run Maven and Karaf on one JDK, so only some profiles raise it. -->
+    <ngrid.build.jdk>${maven.compiler.release}</ngrid.build.jdk>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -97,6 +100,8 @@
       -Dngrid.test.java=/usr/lib/jvm/other-jdk (or the path of its java executable).
     -->
     <ngrid.test.jvm>${java.home}/bin/java</ngrid.test.jvm>
+    <!-- The JDK of the tests that start Karaf. mvnw sets it to the one that .mvn/karaf-jdk finds. -->
+    <ngrid.karaf.java.home>${java.home}</ngrid.karaf.java.home>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <!-- For test JVMs, plain nodes and Karafs. The default sizes of the metaspace and the symbol table slow class loading. -->
@@ -683,6 +688,34 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>NGrid needs Maven 3.10 or later. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>${ngrid.build.jdk}</version>
+                  <message>This build needs JDK ${ngrid.build.jdk} or later, but runs on ${java.home}. Set JAVA_HOME to such a JDK.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -826,13 +859,16 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs the tests that depend on the JDK once more, on the JDK in this directory. It is part of the suite hosts. -->
+      <!-- Runs the tests that depend on the JDK once more, on the older JDK in this directory. It is part of the suite hosts. -->
       <id>second-jdk</id>
       <activation>
         <property>
           <name>ngrid.test.secondJdk</name>
         </property>
       </activation>
+      <properties>
+        <ngrid.build.jdk>25</ngrid.build.jdk>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -898,6 +934,9 @@
           <name>lint</name>
         </property>
       </activation>
+      <properties>
+        <ngrid.build.jdk>25</ngrid.build.jdk>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>

@@ -236,7 +236,7 @@
         </dependencies>
         <configuration>
           <!-- Karaf does not run on every JVM that NGrid runs on. -->
-          <jvm>${java.home}/bin/java</jvm>
+          <jvm>${ngrid.karaf.java.home}/bin/java</jvm>
           <!-- The container consumes the standard input of the process that starts it. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>

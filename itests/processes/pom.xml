@@ -346,6 +346,8 @@
           <!-- This order starts the longest classes early, and is the same on every file system. -->
           <runOrder>alphabetical</runOrder>
           <environmentVariables>
+            <!-- Scripts, and so Karaf, use this JDK. Plain nodes use that of the tests, on which Karaf may not start. -->
+            <JAVA_HOME>${ngrid.karaf.java.home}</JAVA_HOME>
             <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
@@ -355,8 +357,6 @@
             <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>
             <ngrid.oldest.karaf>${project.build.directory}/stock/apache-karaf-${karaf.oldest.version}</ngrid.oldest.karaf>
             <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>
-            <!-- Plain nodes run on the JVM of the tests; Karaf may not support it, and runs on the JVM of the build. -->
-            <ngrid.karaf.java.home>${java.home}</ngrid.karaf.java.home>
             <!-- The SSH client needs it like the server; see assembly-property-edits.xml. -->
             <sun.nio.ch.internalThreadPoolSize>2</sun.nio.ch.internalThreadPoolSize>
           </systemPropertyVariables>

@@ -7,42 +7,75 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Maven wrapper rejects an unsuitable system or JDK before it builds. */
+/** The Maven wrapper rejects an unsuitable system or JDK before it builds, and finds a JDK for Karaf. */
 class PlatformCheckTest {
 
     private static final String WRAPPER = "../../mvnw";
     private static final String CHECK = "../../.mvn/check-platform";
+    private static final String KARAF_JDK = "../../.mvn/karaf-jdk";
 
     @TempDir
     Path home;
 
+    private final Map<String, String> variables = new HashMap<>();
+
     private record Result(int status, String output) {}
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "1.8 | package | is Java 8, which is too old",
-                "11 | -Ddemo | is Java 11, which is too old",
-                "24 | -Ddemo | is Java 24, on which Karaf 4.4 does not start",
-                "25 | -B verify | is Java 25, on which Karaf 4.4 does not start"
-            })
-    void rejectsAnUnsuitableJdk(String version, String arguments, String message) throws Exception {
+    @CsvSource({"1.8, package, Java 8", "11, -Ddemo, Java 11"})
+    void rejectsAnOldJdk(String version, String arguments, String name) throws Exception {
         installJdk(version);
-        assertRejected(arguments, message, "set JAVA_HOME");
+        assertRejected(arguments, "is " + name + ", which is too old", "set JAVA_HOME");
     }
 
     @ParameterizedTest
-    @CsvSource({"17,verify", "23,-Ddemo", "25,package", "25,verify -DskipTests"})
-    void acceptsASuitableJdk(String version, String arguments) throws Exception {
+    @ValueSource(strings = {"17", "25"})
+    void acceptsASuitableJdk(String version) throws Exception {
         installJdk(version);
-        assertThat(run(CHECK, arguments)).isEqualTo(new Result(0, ""));
+        assertThat(run(CHECK, "")).isEqualTo(new Result(0, ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"17", "23"})
+    void karafUsesTheJdkOfTheBuildIfItFits(String version) throws Exception {
+        installJdk(version);
+        assertThat(run(KARAF_JDK, "")).isEqualTo(new Result(0, home.toRealPath() + "\n"));
+    }
+
+    @Test
+    void karafPrefersTheJdkInTheVariable() throws Exception {
+        installJdk("17");
+        Path other = installJdk(home.resolve("other jdk"), "21");
+        variables.put("NGRID_KARAF_JDK", other.toString());
+        assertThat(run(KARAF_JDK, "")).isEqualTo(new Result(0, other.toRealPath() + "\n"));
+    }
+
+    /** The host may have a JDK 17 too, so the test checks only the release. */
+    @Test
+    void karafUsesTheOldestInstalledJdkIfThatOfTheBuildIsTooNew() throws Exception {
+        installJdk("24");
+        for (String version : List.of("11", "17", "21", "25")) {
+            installJdk(home.resolve(".jdks/jdk-" + version), version);
+        }
+        Path found = Path.of(run(KARAF_JDK, "").output().strip());
+        assertThat(found.resolve("release")).content().contains("JAVA_VERSION=\"17");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Ddemo", "-B verify"})
+    void rejectsAnUnsuitableJdkForKaraf(String arguments) throws Exception {
+        installJdk("25");
+        variables.put("NGRID_KARAF_JDK", home.toString());
+        assertRejected(arguments, "NGRID_KARAF_JDK is " + home, "from 17 to 23");
     }
 
     @Test
@@ -60,7 +93,7 @@ class PlatformCheckTest {
     @Test
     void refersWindowsUsersToWsl() throws Exception {
         installJdk("17");
-        install("uname", "echo MINGW64_NT-10.0");
+        install(home, "uname", "echo MINGW64_NT-10.0");
         assertRejected("verify", "Linux, macOS or WSL");
     }
 
@@ -71,15 +104,22 @@ class PlatformCheckTest {
     }
 
     private void installJdk(String version) throws IOException {
+        installJdk(home, version);
+    }
+
+    private static Path installJdk(Path jdk, String version) throws IOException {
         install(
+                jdk,
                 "java",
                 "printf '    java.home = %s\\n    java.specification.version = %s\\n' \"$JAVA_HOME\" " + version
                         + " >&2");
-        install("javac", "true");
+        install(jdk, "javac", "true");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
+        return jdk;
     }
 
-    private void install(String program, String command) throws IOException {
-        Path file = Files.createDirectories(home.resolve("bin")).resolve(program);
+    private static void install(Path jdk, String program, String command) throws IOException {
+        Path file = Files.createDirectories(jdk.resolve("bin")).resolve(program);
         Files.writeString(file, "#!/bin/sh\n" + command + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
@@ -88,6 +128,9 @@ class PlatformCheckTest {
         List<String> command = new ArrayList<>(List.of("sh", script));
         command.addAll(List.of(arguments.split(" ", -1)));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().remove("NGRID_KARAF_JDK");
+        builder.environment().putAll(variables);
+        builder.environment().put("HOME", home.toString());
         builder.environment().put("JAVA_HOME", home.toString());
         builder.environment().merge("PATH", home + "/bin", (path, first) -> first + ":" + path);
         Process process = builder.start();

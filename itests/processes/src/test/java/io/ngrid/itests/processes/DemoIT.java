@@ -145,7 +145,6 @@ class DemoIT {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectError(new File(directory.toFile(), "errors"))
                 .redirectOutput(new File(directory.toFile(), "output"));
-        builder.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
         return builder.start();
     }
 

@@ -228,7 +228,6 @@ class DistributionIT {
                 "ngrid-verify|Reading")) {
             String[] parts = line.split("\\|", 2);
             ProcessBuilder script = new ProcessBuilder("sh", "-c", "bin/" + parts[0]);
-            script.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
             assertThat(KarafNodes.run(script.directory(karaf.base().toFile()))).contains(parts[1]);
         }
     }
@@ -356,7 +355,7 @@ class DistributionIT {
     /** NGrid's classes that more class loaders have than the installed bundles explain, after a full collection. */
     private List<String> classesWithOldCopies() throws IOException {
         String jcmd =
-                Path.of(System.getProperty("ngrid.karaf.java.home"), "bin/jcmd").toString();
+                KarafNodes.JDK.resolve("bin/jcmd").toString();
         KarafNodes.emptyBoundedCaches(karaf, karafs.directory());
         KarafNodes.run(new ProcessBuilder(jcmd, "" + karaf.pid(), "GC.run"));
         Map<String, Long> copies = Pattern.compile("(?m)--(io\\.ngrid\\.[\\w.]+)/0x")
@@ -443,7 +442,6 @@ class DistributionIT {
     }
 
     private static ProcessBuilder withOptions(ProcessBuilder command) {
-        command.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
         command.environment().put("EXTRA_JAVA_OPTS", "-Xms64m -Xmx192m " + QuickJvm.OPTIONS);
         return command;
     }

@@ -176,7 +176,7 @@ final class JmsContainer implements BeforeAllCallback, AfterEachCallback, AfterA
 
     /** The output of a diagnostic command of the JDK. */
     String jcmd(String command) throws IOException {
-        Path jcmd = Path.of(System.getProperty("ngrid.karaf.java.home"), "bin", "jcmd");
+        Path jcmd = KarafNodes.JDK.resolve("bin/jcmd");
         return KarafNodes.run(
                 new ProcessBuilder(jcmd.toString(), "" + karaf.karaf().pid(), command));
     }

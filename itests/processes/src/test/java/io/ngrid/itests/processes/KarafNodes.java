@@ -29,6 +29,9 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     static final Path DISTRIBUTION =
             Path.of("../../karaf-assembly/target/assembly").toAbsolutePath().normalize();
 
+    /** The JDK on which Karaf runs. The module's POM also makes it the {@code JAVA_HOME} of every script. */
+    static final Path JDK = Path.of(System.getProperty("ngrid.karaf.java.home"));
+
     private final List<KarafInstance> instances = new ArrayList<>();
     private Path directory = Path.of("");
 
@@ -88,7 +91,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         // Generating an RSA key takes a second, and every SSH command would parse the completion script.
         instance.edit("org.apache.karaf.shell.cfg", Map.of("algorithm", "EC", "keySize", "256"));
         Files.deleteIfExists(instance.base().resolve("etc/scripts/shell.completion.script"));
-        instance.runOn(Path.of(System.getProperty("ngrid.karaf.java.home")));
+        instance.runOn(JDK);
         instances.add(instance);
         return instance;
     }
@@ -202,7 +205,6 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
                 "sh", instance.base().resolve("bin").resolve(name).toString());
         script.command().addAll(List.of(arguments));
         script.environment().put("KARAF_HOME", instance.home().toString());
-        script.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
         return run(script);
     }
 

@@ -64,7 +64,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PlainManagementIT {
     private static final Path PAGE = Path.of("../../docs/java/management.md");
-    private static final String FIRST_JDK = System.getProperty("ngrid.karaf.java.home");
+    private static final String FIRST_JDK = System.getProperty("java.home");
     private static final String SECOND_JDK = System.getProperty("ngrid.test.secondJdk", FIRST_JDK);
     private static final List<String> VOTERS = List.of("node-1", "node-2", "node-3");
     private static final String ORDER = "Order[item=tea, quantity=3]";

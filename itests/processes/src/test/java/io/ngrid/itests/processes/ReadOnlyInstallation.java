@@ -118,8 +118,7 @@ final class ReadOnlyInstallation implements BeforeEachCallback, AfterEachCallbac
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        builder.environment().keySet().retainAll(List.of("PATH"));
-        builder.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
+        builder.environment().keySet().retainAll(List.of("PATH", "JAVA_HOME"));
         builder.environment().putAll(variables);
         Run run = new Run(builder.start(), log);
         runs.add(run);

@@ -109,7 +109,7 @@ class RetainedMemoryIT {
     }
 
     private String jcmd(String command) throws IOException {
-        Path jcmd = Path.of(System.getProperty("ngrid.karaf.java.home"), "bin/jcmd");
+        Path jcmd = KarafNodes.JDK.resolve("bin/jcmd");
         return KarafNodes.run(
                 new ProcessBuilder(jcmd.toString(), "" + node.karaf().pid(), command));
     }

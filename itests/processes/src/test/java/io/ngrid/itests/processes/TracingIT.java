@@ -166,7 +166,7 @@ class TracingIT {
     }
 
     private String liveObjects() throws IOException {
-        Path jcmd = Path.of(System.getProperty("ngrid.karaf.java.home"), "bin", "jcmd");
+        Path jcmd = KarafNodes.JDK.resolve("bin/jcmd");
         return KarafNodes.run(
                 new ProcessBuilder(jcmd.toString(), "" + karaf.karaf().pid(), "GC.class_histogram"));
     }

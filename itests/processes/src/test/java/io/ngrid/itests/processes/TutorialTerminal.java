@@ -26,6 +26,7 @@ final class TutorialTerminal implements AutoCloseable {
     private final Path home;
     private Path directory = Path.of("../..").toAbsolutePath().normalize();
     private String ngrid = "";
+    private String javaHome = System.getProperty("java.home");
 
     TutorialTerminal(Path files) throws IOException {
         this.files = files;
@@ -46,11 +47,11 @@ final class TutorialTerminal implements AutoCloseable {
         return directory;
     }
 
-    /** Runs commands that must succeed, and returns their output. The working directory and {@code NGRID} carry over. */
+    /** Runs commands that must succeed, and returns their output. The working directory, {@code NGRID} and {@code JAVA_HOME} carry over. */
     String run(String commands) throws IOException, InterruptedException {
         Path output = files.resolve("output");
         Path state = files.resolve("state");
-        String script = withFreePorts(commands) + "printf '%s\\n' \"$PWD\" \"$NGRID\" > \"$1\"";
+        String script = withFreePorts(commands) + "printf '%s\\n' \"$PWD\" \"$NGRID\" \"$JAVA_HOME\" > \"$1\"";
         ProcessBuilder shell = new ProcessBuilder("bash", "-e", "-c", script, "bash", state.toString())
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -74,16 +75,17 @@ final class TutorialTerminal implements AutoCloseable {
         List<String> saved = Files.readAllLines(state);
         directory = Path.of(saved.get(0));
         ngrid = saved.get(1);
+        javaHome = saved.get(2);
         return text;
     }
 
     private void configure(Map<String, String> environment) {
-        String java = System.getProperty("ngrid.karaf.java.home");
         environment.putIfAbsent("MAVEN_USER_HOME", environment.get("HOME") + "/.m2");
         environment.put("HOME", home.toString());
         environment.put("NGRID", ngrid);
-        environment.put("JAVA_HOME", java);
-        environment.put("PATH", files + "/bin:" + java + "/bin:" + environment.get("PATH"));
+        environment.put("JAVA_HOME", javaHome);
+        environment.put("NGRID_KARAF_JDK", KarafNodes.JDK.toString()); // It may be in the real home directory.
+        environment.put("PATH", files + "/bin:" + javaHome + "/bin:" + environment.get("PATH"));
         environment.put("EXTRA_JAVA_OPTS", QuickJvm.OPTIONS + " -Xmx256m");
         environment.put("MAVEN_OPTS", QuickJvm.OPTIONS);
         environment.put("MAVEN_ARGS", String.join(" ", UserProject.isolation(files)));

@@ -37,7 +37,6 @@ final class UserProject {
         command.addAll(isolation(directory));
         command.addAll(List.of(arguments));
         ProcessBuilder maven = new ProcessBuilder(command).directory(project.toFile());
-        maven.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
         maven.environment().put("MAVEN_BASEDIR", project.toString()); // not this build's .mvn
         maven.environment().put("MAVEN_OPTS", QuickJvm.OPTIONS);
         assertThat(KarafNodes.run(maven)).contains("BUILD SUCCESS").doesNotContain("WARNING");
