@@ -23,8 +23,8 @@
     <jackson3.version>3.1.8</jackson3.version>
     <older-netty.version>4.1.130.Final</older-netty.version>
     <spring-amqp.version>4.2.0</spring-amqp.version>
-    <spring-boot.version>4.1.0</spring-boot.version>
-    <vertx.version>5.2.3</vertx.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <vertx.version>5.2.5</vertx.version>
     <!-- These tests spend much of their time waiting for timeouts. -->
     <ngrid.test.slowForks>3</ngrid.test.slowForks>
   </properties>
@@ -115,7 +115,7 @@
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
-      <version>11.0.29</version>
+      <version>11.0.30</version>
       <scope>test</scope>
     </dependency>
     <dependency>

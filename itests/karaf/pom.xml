@@ -226,14 +226,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <dependencies>
-          <!-- Failsafe would otherwise choose JUnit 5, which this module inherits. -->
-          <dependency>
-            <groupId>org.apache.maven.surefire</groupId>
-            <artifactId>surefire-junit4</artifactId>
-            <version>${surefire.version}</version>
-          </dependency>
-        </dependencies>
         <configuration>
           <!-- Karaf does not run on every JVM that NGrid runs on. -->
           <jvm>${ngrid.karaf.java.home}/bin/java</jvm>

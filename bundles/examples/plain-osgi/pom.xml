@@ -132,7 +132,7 @@
         <!-- Resolves each .bndrun file, and writes an executable jar of the same name. -->
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-export-maven-plugin</artifactId>
-        <version>7.1.0</version>
+        <version>7.2.1</version>
         <configuration>
           <resolve>true</resolve>
           <failOnChanges>false</failOnChanges>

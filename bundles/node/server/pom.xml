@@ -109,7 +109,7 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
-      <version>7.0.8</version>
+      <version>7.1.1</version>
       <scope>test</scope>
     </dependency>
     <!-- For its mutants. -->

@@ -152,7 +152,10 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
 
     private Object recover(byte[] bytes) throws InterruptedException {
         Object element = decodeWithWithdrawn(bytes);
-        while (element == null) {
+        if (element != null) {
+            return element;
+        }
+        while (true) {
             Bound next = bind(registry.await(name, System.nanoTime() + FOREVER));
             try {
                 return next.codec().decode(bytes);
@@ -162,7 +165,6 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
                 }
             }
         }
-        return element;
     }
 
     private @Nullable Object decodeWithWithdrawn(byte[] bytes) {

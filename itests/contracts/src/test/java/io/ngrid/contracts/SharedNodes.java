@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /** Provides the same {@link Nodes} to all test classes, and closes them after the last one. */
 final class SharedNodes implements ParameterResolver {
     static Nodes of(ExtensionContext context) {
-        return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(Nodes.class);
+        return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(Nodes.class);
     }
 
     @Override

@@ -354,8 +354,7 @@ class DistributionIT {
 
     /** NGrid's classes that more class loaders have than the installed bundles explain, after a full collection. */
     private List<String> classesWithOldCopies() throws IOException {
-        String jcmd =
-                KarafNodes.JDK.resolve("bin/jcmd").toString();
+        String jcmd = KarafNodes.JDK.resolve("bin/jcmd").toString();
         KarafNodes.emptyBoundedCaches(karaf, karafs.directory());
         KarafNodes.run(new ProcessBuilder(jcmd, "" + karaf.pid(), "GC.run"));
         Map<String, Long> copies = Pattern.compile("(?m)--(io\\.ngrid\\.[\\w.]+)/0x")

@@ -73,8 +73,8 @@ class PlainOsgiIT {
 
     private void start(String name) throws IOException {
         log = directory.resolve(name + ".log");
-        ProcessBuilder java = new ProcessBuilder(
-                KarafNodes.JDK.resolve("bin/java").toString());
+        ProcessBuilder java =
+                new ProcessBuilder(KarafNodes.JDK.resolve("bin/java").toString());
         java.command().addAll(List.of(QuickJvm.OPTIONS.strip().split(" +")));
         for (String option : List.of("host=127.0.0.1", "port=" + ports[2], "authenticate=false", "ssl=false")) {
             java.command().add("-Dcom.sun.management.jmxremote." + option);

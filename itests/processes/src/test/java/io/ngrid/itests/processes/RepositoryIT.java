@@ -240,7 +240,7 @@ class RepositoryIT {
                         .replace("/path/to/ngrid/features/target/repository", UserProject.REPOSITORY.toString()));
         // The build is offline, so it needs the version of the plugin that the enclosing build has downloaded.
         Path project = UserProject.build(
-                source, directory, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
+                source, directory, "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies");
 
         assertThat(runJava(project, "target/dependency/*", program)).contains("shipping order-1\n");
     }
