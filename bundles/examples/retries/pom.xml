@@ -57,7 +57,8 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>6.1.3</version>
+      <!-- ngrid-testing supports JUnit 5 and 6. The template uses 6. -->
+      <version>5.14.5</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
