@@ -226,17 +226,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <dependencies>
-          <!-- Failsafe would otherwise choose JUnit 5, which this module inherits. -->
-          <dependency>
-            <groupId>org.apache.maven.surefire</groupId>
-            <artifactId>surefire-junit4</artifactId>
-            <version>${surefire.version}</version>
-          </dependency>
-        </dependencies>
         <configuration>
           <!-- Karaf does not run on every JVM that NGrid runs on. -->
-          <jvm>${java.home}/bin/java</jvm>
+          <jvm>${ngrid.karaf.java.home}/bin/java</jvm>
           <!-- The container consumes the standard input of the process that starts it. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>

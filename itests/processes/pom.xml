@@ -115,7 +115,7 @@
     <dependency>
       <groupId>org.apache.sshd</groupId>
       <artifactId>sshd-osgi</artifactId>
-      <version>2.17.1</version>
+      <version>2.21.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -156,7 +156,7 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -172,7 +172,7 @@
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
-      <version>4.53.0</version>
+      <version>4.55.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -363,6 +363,8 @@
           <!-- This order starts the longest classes early, and is the same on every file system. -->
           <runOrder>alphabetical</runOrder>
           <environmentVariables>
+            <!-- Scripts, and so Karaf, use this JDK. Plain nodes use that of the tests, on which Karaf may not start. -->
+            <JAVA_HOME>${ngrid.karaf.java.home}</JAVA_HOME>
             <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
@@ -372,8 +374,6 @@
             <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>
             <ngrid.oldest.karaf>${project.build.directory}/stock/apache-karaf-${karaf.oldest.version}</ngrid.oldest.karaf>
             <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>
-            <!-- Plain nodes run on the JVM of the tests; Karaf may not support it, and runs on the JVM of the build. -->
-            <ngrid.karaf.java.home>${java.home}</ngrid.karaf.java.home>
             <!-- The SSH client needs it like the server; see assembly-property-edits.xml. -->
             <sun.nio.ch.internalThreadPoolSize>2</sun.nio.ch.internalThreadPoolSize>
           </systemPropertyVariables>
