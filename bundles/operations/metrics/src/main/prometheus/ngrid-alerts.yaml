@@ -324,7 +324,7 @@ groups:
           severity: warning
         annotations:
           summary: Rows wait in the outbox of {{ $labels.instance }}.
-          description: The log of that instance and the column last_error of the table ngrid_outbox give the reason.
+          description: The log of that instance and the column last_error of its table give the reason.
 
   # These alerts repeat the findings that no rule above covers. See docs/operate/findings.md.
   - name: ngrid-findings

@@ -539,11 +539,11 @@ tests:
           - exp_labels: {job: ngrid, instance: a, severity: warning}
             exp_annotations:
               summary: Rows wait in the outbox of a.
-              description: The log of that instance and the column last_error of the table ngrid_outbox give the reason.
+              description: The log of that instance and the column last_error of its table give the reason.
           - exp_labels: {job: ngrid, instance: c, severity: warning}
             exp_annotations:
               summary: Rows wait in the outbox of c.
-              description: The log of that instance and the column last_error of the table ngrid_outbox give the reason.
+              description: The log of that instance and the column last_error of its table give the reason.
 
   - interval: 1m
     input_series:

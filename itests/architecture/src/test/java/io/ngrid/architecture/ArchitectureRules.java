@@ -58,7 +58,11 @@ record ArchitectureRules(String base) {
             Map.entry("console", List.of("api", "spi")),
             Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage", "amqp")),
             Map.entry("jmx", List.of("api", "spi", "management", "metrics")),
-            Map.entry("spring", List.of("api", "spi", "node", "json", "jmx", "metrics", "console", "camel", "outbox", "testing", "tracing")),
+            Map.entry(
+                    "spring",
+                    List.of(
+                            "api", "spi", "node", "json", "jmx", "metrics", "console", "camel", "outbox", "testing",
+                            "tracing")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 

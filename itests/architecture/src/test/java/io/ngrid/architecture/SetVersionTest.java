@@ -88,7 +88,8 @@ class SetVersionTest {
         run("91.2.0 api", 0);
         run("91.2.0 api", 0);
 
-        for (String module : List.of("api", "services", "messaging/jms", "messaging/jakarta-jms", "libraries/camel", "libraries/outbox")) {
+        for (String module : List.of(
+                "api", "services", "messaging/jms", "messaging/jakarta-jms", "libraries/camel", "libraries/outbox")) {
             assertThat(copy.resolve("bundles/" + module + "/pom.xml")).content().contains("\n  <version>91.2.0<");
         }
         assertThat(copy.resolve("pom.xml"))
@@ -97,7 +98,8 @@ class SetVersionTest {
                         "api.version>91.2.0<",
                         "services.version>91.2.0<",
                         "jms.version>91.2.0<",
-                        "camel.version>91.2.0<", "outbox.version>91.2.0<");
+                        "camel.version>91.2.0<",
+                        "outbox.version>91.2.0<");
         assertThat(copy.resolve("bundles/libraries/bom/pom.xml"))
                 .content()
                 .containsIgnoringWhitespaces(

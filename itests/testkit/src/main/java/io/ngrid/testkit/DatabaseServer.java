@@ -109,13 +109,17 @@ public final class DatabaseServer implements AutoCloseable {
             running.onExit().join();
             // The others are orphans now, which can remain as zombies without a command.
             await().atMost(Timeouts.HANG)
-                    .until(() -> all.stream().allMatch(each -> each.info().command().isEmpty()));
+                    .until(() ->
+                            all.stream().allMatch(each -> each.info().command().isEmpty()));
         }
     }
 
     private static void signal(String signal, long pid) {
         try {
-            new ProcessBuilder("kill", signal, String.valueOf(pid)).start().onExit().join();
+            new ProcessBuilder("kill", signal, String.valueOf(pid))
+                    .start()
+                    .onExit()
+                    .join();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -152,8 +156,8 @@ public final class DatabaseServer implements AutoCloseable {
         return new ProcessBuilder(full)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(directory.resolve("log").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("log").toFile()))
                 .start();
     }
 }

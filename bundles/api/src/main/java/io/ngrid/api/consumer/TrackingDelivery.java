@@ -89,13 +89,13 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     private static IllegalStateException notCommitted(String problem) {
         return new IllegalStateException("the listener has returned, but " + problem
-                + "; to discard an element, reject it, or acknowledge it outside the transaction");
+                + "; to finish the element, call reject, or ack afterwards");
     }
 
     /** The failure of a listener that has not repeated the acknowledgement or the parts that a rollback has discarded; otherwise null. */
     synchronized @Nullable Exception rollbackFailure() {
         return rolledBack && !settled && added == null && step == Step.NONE
-                ? notCommitted("the transaction in which it acknowledged the element was rolled back")
+                ? notCommitted("a rollback has discarded its acknowledgement")
                 : null;
     }
 

@@ -140,7 +140,10 @@ public final class Outbox implements AutoCloseable {
         if (hook == null) {
             OutboxTable.insert(connection, offer.queue(), offer.element(), offer.options());
         } else {
-            insertTraced(connection, offer, hook.send(offer.queue(), List.of(offer.options().headers())));
+            insertTraced(
+                    connection,
+                    offer,
+                    hook.send(offer.queue(), List.of(offer.options().headers())));
         }
         relay.expectCommit();
     }

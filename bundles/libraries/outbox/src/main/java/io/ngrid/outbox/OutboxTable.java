@@ -122,7 +122,8 @@ final class OutboxTable {
     private static void delete(Connection connection, SentBatch sent) throws SQLException {
         if (!sent.ids().isEmpty()) {
             try (Statement statement = connection.createStatement()) {
-                // Only MariaDB executes these comments. It would otherwise scan a small table, and wait for every open transaction with a row in it.
+                // Only MariaDB executes these comments. It would otherwise scan a small table, and wait for every open
+                // transaction with a row in it.
                 statement.executeUpdate("DELETE /*! ngrid_outbox */ FROM ngrid_outbox /*! FORCE INDEX (PRIMARY) */"
                         + " WHERE id IN " + list(sent.ids()) + " AND token IN " + list(sent.tokens()));
             }
@@ -178,8 +179,10 @@ final class OutboxTable {
     }
 
     private static @Nullable List<Row> withLargeContents(Connection connection, List<Row> rows) throws SQLException {
-        List<Long> large =
-                rows.stream().filter(row -> row.content().length == 0).map(Row::id).toList();
+        List<Long> large = rows.stream()
+                .filter(row -> row.content().length == 0)
+                .map(Row::id)
+                .toList();
         if (large.isEmpty()) {
             return rows;
         }
@@ -216,8 +219,8 @@ final class OutboxTable {
         try (RelayConnection connection = RelayConnection.open(dataSource);
                 PreparedStatement update = connection
                         .get()
-                        .prepareStatement(
-                                "UPDATE ngrid_outbox SET last_error = ?" + assignments + " WHERE id = ? AND token = ?")) {
+                        .prepareStatement("UPDATE ngrid_outbox SET last_error = ?" + assignments
+                                + " WHERE id = ? AND token = ?")) {
             // Any character set of the database can store ASCII.
             String ascii = reason.replaceAll("[^ -~]", "?");
             update.setString(1, ascii.substring(0, Math.min(ascii.length(), MAX_ERROR_LENGTH)));

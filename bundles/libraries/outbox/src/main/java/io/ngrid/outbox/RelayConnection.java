@@ -39,7 +39,8 @@ final class RelayConnection implements AutoCloseable {
         if (!autoCommit) {
             connection.setAutoCommit(true);
         }
-        // A lower level would show uncommitted rows, and a higher one could block or abort the application's transactions.
+        // A lower level would show uncommitted rows, and a higher one could block or abort the application's
+        // transactions.
         isolation = connection.getTransactionIsolation();
         if (isolation != Connection.TRANSACTION_READ_COMMITTED) {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);

@@ -88,7 +88,12 @@ final class RelayThread {
         OutboxTable.Totals current = totals;
         long age = current.rows() == 0 ? 0 : Math.max(0, System.currentTimeMillis() - current.oldestMillis());
         return new Outboxes.Status(
-                handover.knownIdentity(), current.rows(), age, current.refused(), blockedDestinations, failureType != null);
+                handover.knownIdentity(),
+                current.rows(),
+                age,
+                current.refused(),
+                blockedDestinations,
+                failureType != null);
     }
 
     private void run() {
@@ -182,7 +187,9 @@ final class RelayThread {
                 handover.deleteSent();
             }
         } catch (SQLException | RuntimeException e) {
-            LOG.info("the outbox has closed, and keeps its rows for the next relay: {}", Printable.message(e.toString()));
+            LOG.info(
+                    "the outbox has closed, and keeps its rows for the next relay: {}",
+                    Printable.message(e.toString()));
         }
     }
 

@@ -48,8 +48,9 @@ final class RowContent {
             throw new UncheckedIOException(e);
         }
         if (bytes.size() > MAX_BYTES) {
-            throw new IllegalArgumentException("an element of " + bytes.size() + " bytes with its options is not allowed"
-                    + " in the outbox: at most " + MAX_BYTES + "; store the data in the database, and offer its key");
+            throw new IllegalArgumentException("an element of " + bytes.size()
+                    + " bytes with its options is not allowed" + " in the outbox: at most " + MAX_BYTES
+                    + "; store the data in the database, and offer its key");
         }
         return bytes.toByteArray();
     }

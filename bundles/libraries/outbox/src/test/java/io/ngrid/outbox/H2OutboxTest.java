@@ -16,7 +16,6 @@ import io.ngrid.api.consumer.Tracing;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testlog.LogCapture;
-import java.util.function.Supplier;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,7 +87,10 @@ class H2OutboxTest extends OutboxContract {
             empty.commit(connection -> outbox.offer(connection, jobs, "a"));
 
             await().until(() -> jobs.size() == 1 && !status().failing());
-            assertThat(log.linesWith("cannot use its tables")).singleElement().asString().contains("io/ngrid/outbox");
+            assertThat(log.linesWith("cannot use its tables"))
+                    .singleElement()
+                    .asString()
+                    .contains("io/ngrid/outbox");
             outbox.close();
         }
     }
@@ -176,7 +179,8 @@ class H2OutboxTest extends OutboxContract {
         }
 
         for (String expected : List.of(Thread.currentThread().getName(), "own")) {
-            assertThat(jobs.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow()
+            assertThat(jobs.receive(Duration.ZERO, Duration.ofMinutes(1))
+                            .orElseThrow()
                             .headers())
                     .isEqualTo(Map.of("traceparent", expected));
         }

@@ -1,10 +1,10 @@
 package io.ngrid.outbox;
 
 import io.ngrid.api.NGridNode;
-import java.sql.PreparedStatement;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;

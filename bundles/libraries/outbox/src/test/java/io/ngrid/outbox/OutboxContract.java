@@ -21,22 +21,22 @@ import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.testing.TestNode;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.testlog.LogCapture;
-import java.util.Arrays;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
@@ -190,7 +190,8 @@ abstract class OutboxContract {
 
         assertThat(jobs.receive(Duration.ZERO, Duration.ofMinutes(1))).isEmpty();
         grid.advance(Duration.ofHours(1));
-        Delivery<String> delivery = jobs.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow();
+        Delivery<String> delivery =
+                jobs.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow();
         assertThat(delivery.element()).isEmpty();
         assertThat(delivery.orderingKey()).isEqualTo(options.orderingKey());
         assertThat(delivery.headers()).isEqualTo(Map.of("b", "'; --\u0000", "a", "", "c", "d"));
@@ -276,7 +277,8 @@ abstract class OutboxContract {
     void aFullQueueDelaysOnlyItsOwnRows() throws Exception {
         Outbox outbox = start();
         // The names differ only in case, which the default collation of MariaDB ignores.
-        DistributedQueue<String> small = grid.queue(QueueSettings.of("Jobs", "string").withCapacity(3), Codecs.string());
+        DistributedQueue<String> small =
+                grid.queue(QueueSettings.of("Jobs", "string").withCapacity(3), Codecs.string());
         offerAll(outbox, small, numbers(600));
         offerAll(outbox, jobs, List.of("other"));
 

@@ -32,7 +32,8 @@ final class TransactionWatch implements TransactionSynchronization {
     /** Spring names a declarative transaction after its method. */
     private static boolean spansListenerMethod() {
         String name = TransactionSynchronizationManager.getCurrentTransactionName();
-        return name != null && Stream.of(".onElement", ".onDelivery", ".onBatch").anyMatch(name::endsWith);
+        return name != null
+                && Stream.of(".onElement", ".onDelivery", ".onBatch").anyMatch(name::endsWith);
     }
 
     /**

@@ -109,8 +109,9 @@ public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
     private void inTransaction(Insert insert) {
         TransactionWatch transaction = TransactionWatch.current(false);
         if (transaction == null) {
-            throw new IllegalTransactionStateException("the outbox needs a transaction that is neither read-only nor"
-                    + " complete; call it from a @Transactional method of another bean, or offer to the queue directly");
+            throw new IllegalTransactionStateException(
+                    "the outbox needs a transaction that is neither read-only nor"
+                            + " complete; call it from a @Transactional method of another bean, or offer to the queue directly");
         }
         if (!transaction.covers(dataSource)) {
             throw new IllegalTransactionStateException("the current transaction does not include the data source of"

@@ -123,7 +123,10 @@ class ListenerTransactionTest {
     }
 
     private boolean isStored(long sequence) {
-        return input.admin().get(sequence).filter(each -> each.state() != ElementState.DEAD).isPresent();
+        return input.admin()
+                .get(sequence)
+                .filter(each -> each.state() != ElementState.DEAD)
+                .isPresent();
     }
 
     private List<String> inTransaction(Consumer<Delivery<String>> body) {
@@ -185,8 +188,8 @@ class ListenerTransactionTest {
 
     @Test
     void aCommittedAcknowledgementSurvivesALaterException() {
-        for (Consumer<Delivery<String>> kind :
-                List.<Consumer<Delivery<String>>>of(Delivery::ack, each -> each.ackAsync().join())) {
+        for (Consumer<Delivery<String>> kind : List.<Consumer<Delivery<String>>>of(
+                Delivery::ack, each -> each.ackAsync().join())) {
             assertThat(withoutTransaction(delivery -> {
                         transactions.executeWithoutResult(status -> kind.accept(delivery));
                         throw new IllegalStateException("later");
@@ -273,7 +276,8 @@ class ListenerTransactionTest {
                 .isEmpty();
         assertThat(output).containsExactly("second");
 
-        assertThat(withoutTransaction(delivery -> transactions.executeWithoutResult(TransactionStatus::setRollbackOnly)))
+        assertThat(withoutTransaction(
+                        delivery -> transactions.executeWithoutResult(TransactionStatus::setRollbackOnly)))
                 .isEmpty();
     }
 
@@ -287,13 +291,14 @@ class ListenerTransactionTest {
                 })))
                 .singleElement()
                 .asString()
-                .contains("in which it acknowledged the element was rolled back");
+                .contains("a rollback has discarded its acknowledgement");
     }
 
     @Test
     void aListenerThatSwallowsTheRefusalLosesNoPart() {
         long sequence = input.offer("a", OfferOptions.NONE).sequence();
-        Handler handler = new Handler(delivery -> seen.add(catchThrowable(() -> delivery.ackWith(output.offering("a")))));
+        Handler handler =
+                new Handler(delivery -> seen.add(catchThrowable(() -> delivery.ackWith(output.offering("a")))));
         try (QueueConsumer unused = input.consume(ConsumerSettings.DEFAULT, bean(context, handler))) {
             await().until(() -> !seen.isEmpty());
         }
@@ -309,13 +314,14 @@ class ListenerTransactionTest {
 
     @Test
     void aTransactionForEachElementOfABatchRepeatsNoOther() {
-        BatchListener<String> listener = batch -> batch.forEach(delivery -> transactions.executeWithoutResult(status -> {
-            seen.add(delivery.element());
-            delivery.addToAck(output.offering(delivery.element()));
-            if (delivery.element().equals("bad")) {
-                status.setRollbackOnly();
-            }
-        }));
+        BatchListener<String> listener =
+                batch -> batch.forEach(delivery -> transactions.executeWithoutResult(status -> {
+                    seen.add(delivery.element());
+                    delivery.addToAck(output.offering(delivery.element()));
+                    if (delivery.element().equals("bad")) {
+                        status.setRollbackOnly();
+                    }
+                }));
 
         assertThat(run(listener, "a", "bad", "c")).hasSize(1);
         assertThat(seen).containsExactly("a", "bad", "c");

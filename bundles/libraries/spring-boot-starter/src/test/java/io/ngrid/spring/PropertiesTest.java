@@ -282,9 +282,7 @@ class PropertiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"ngrid.user=client", "ngrid.enabled=false\nngrid.test-node=true\nngrid.queue.a.codec=json"
-            })
+    @ValueSource(strings = {"ngrid.user=client", "ngrid.enabled=false\nngrid.test-node=true\nngrid.queue.a.codec=json"})
     void theNodeIsOff(String properties) {
         try (var context = run(beans -> {}, properties)) {
             assertThat(context.getBeanNamesForType(NGridNode.class)).isEmpty();

@@ -75,7 +75,8 @@ class TransactionalOutboxTest {
         assertThat(subscription).containsExactly("published");
         ByteArrayOutputStream metrics = new ByteArrayOutputStream();
         Exposition.write(null, metrics);
-        assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("\nngrid_outbox_rows ", "\nngrid_outbox_problem 0");
+        assertThat(metrics.toString(StandardCharsets.UTF_8))
+                .contains("\nngrid_outbox_rows ", "\nngrid_outbox_problem 0");
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
@@ -21,6 +20,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.Schedule;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.FeatureLevel;

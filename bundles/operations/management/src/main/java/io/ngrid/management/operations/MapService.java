@@ -283,18 +283,17 @@ public final class MapService implements MapOperations {
     }
 
     private static IllegalArgumentException refusal(String map) {
-        String reason =
-                switch (map) {
-                    case Schedules.MAP ->
-                        "holds the state of all schedules, and changing it could repeat their occurrences;"
-                                + " use ngrid:schedule-pause, ngrid:schedule-run or ngrid:schedule-delete instead";
-                    case Outboxes.MAP ->
-                        "records the rows that each outbox has sent last, and changing it could repeat their elements;"
-                                + " to discard a row, delete it from the table ngrid_outbox";
-                    default ->
-                        "records the client IDs and subscriptions in use, and changing it could give one to two"
-                                + " clients; use ngrid:connection-close instead";
-                };
+        String reason = switch (map) {
+            case Schedules.MAP ->
+                "holds the state of all schedules, and changing it could repeat their occurrences;"
+                        + " use ngrid:schedule-pause, ngrid:schedule-run or ngrid:schedule-delete instead";
+            case Outboxes.MAP ->
+                "records the rows that each outbox has sent last, and changing it could repeat their elements;"
+                        + " to discard a row, delete it from the table ngrid_outbox";
+            default ->
+                "records the client IDs and subscriptions in use, and changing it could give one to two"
+                        + " clients; use ngrid:connection-close instead";
+        };
         return new IllegalArgumentException("map " + map + " " + reason);
     }
 
