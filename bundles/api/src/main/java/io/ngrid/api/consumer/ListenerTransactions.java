@@ -97,6 +97,15 @@ public final class ListenerTransactions {
         }
 
         /**
+         * Returns whether a rollback must not pass for a commit.
+         *
+         * @return {@code true} if the transaction spans the listener, or has acknowledgements or parts
+         */
+        public boolean decidesAnAcknowledgement() {
+            return spansListener || savepoint() > start;
+        }
+
+        /**
          * Marks the present state.
          *
          * @return the argument for {@link #rollBackTo}

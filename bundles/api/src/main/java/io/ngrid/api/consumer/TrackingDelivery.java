@@ -123,9 +123,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     void beginStep() {
         recordStep(null); // first, so that a listener that catches the exception does not lose the step's other parts
         if (transactions.isOpen()) {
-            throw new IllegalStateException("cannot acknowledge " + this + " with ackWith or acking() while its"
-                    + " listener's transaction is open, because a rollback would lose the element; pass the other parts"
-                    + " to addToAck, which applies them after the commit");
+            throw new IllegalStateException("ackWith and acking() would lose the element if the listener's open"
+                    + " transaction rolled back; pass the other parts to addToAck");
         }
     }
 
@@ -326,7 +325,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private synchronized void requireNoAddedParts(String method) {
         if (added != null) {
             throw new IllegalStateException("cannot call " + method + " on " + this
-                    + " after addToAck; return from the listener instead, or pass all parts to ackWith");
+                    + " after addToAck; return from the listener instead, which acknowledges it with those parts");
         }
     }
 

@@ -94,8 +94,8 @@ final class Handover {
         long tableIdentity = identity();
         String key = Long.toString(tableIdentity);
         Versioned<byte[]> last = batches().getVersioned(key);
-        SentBatch undeleted = last.version() == deletedVersion ? SentBatch.NONE : SentBatch.decode(last.value());
-        List<Row> rows = table.deleteAndSelect(undeleted, selection, tableIdentity);
+        List<Row> rows = table.deleteAndSelect(
+                SentBatch.decode(last.value()), last.version() == deletedVersion, selection, tableIdentity);
         if (rows == null) {
             identity = null;
             reset();
@@ -114,6 +114,7 @@ final class Handover {
         List<AtomicPart> parts = new ArrayList<>(selected.size() + 2);
         for (Row row : selected) {
             try {
+                var unused = Selection.literal(row.destination()); // a refusal may put it into a query
                 creations.complete(row.destination());
                 parts.add(RowContent.decode(row.destination(), row.content()));
             } catch (RuntimeException e) {

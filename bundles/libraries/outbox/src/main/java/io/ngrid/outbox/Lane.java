@@ -20,6 +20,7 @@ final class Lane {
     private int limit = Selection.MAX_ROWS;
     private long pauseNanos;
     private long dueNanos;
+    private long blockedSinceNanos;
     private boolean reported;
 
     Lane(String destination, long nowNanos) {
@@ -68,12 +69,18 @@ final class Lane {
         dueNanos = nowNanos;
     }
 
-    /** Delays the next batch. Returns true if this call has reported the destination as blocked. */
-    boolean pause(String reason, long nowNanos) {
+    /**
+     * Delays the next batch. Returns true if this call has reported the destination as blocked.
+     *
+     * @param lanes the number of all lanes, whose retries together must not keep the database busy
+     */
+    boolean pause(String reason, int lanes, long nowNanos) {
         limit = 1;
-        pauseNanos = Math.min(Math.max(MIN_PAUSE_NANOS, 2 * pauseNanos), MAX_PAUSE_NANOS);
+        blockedSinceNanos = pauseNanos == 0 ? nowNanos : blockedSinceNanos;
+        long longest = Math.max(MAX_PAUSE_NANOS, lanes * 2 * MIN_PAUSE_NANOS);
+        pauseNanos = Math.min(Math.max(lanes * MIN_PAUSE_NANOS, 2 * pauseNanos), longest);
         dueNanos = nowNanos + pauseNanos;
-        if (reported || pauseNanos < MAX_PAUSE_NANOS) {
+        if (reported || nowNanos - blockedSinceNanos < MAX_PAUSE_NANOS) {
             return false;
         }
         reported = true;

@@ -1,5 +1,6 @@
 package io.ngrid.outbox;
 
+import java.util.function.BooleanSupplier;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -36,9 +37,9 @@ public final class Outbox implements AutoCloseable {
     private final PendingCreations creations;
     private final RelayThread relay;
 
-    private Outbox(NGridNode node, DataSource dataSource) {
+    private Outbox(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
         this.creations = new PendingCreations(node);
-        this.relay = new RelayThread(node, new OutboxTable(dataSource), creations);
+        this.relay = new RelayThread(node, new OutboxTable(dataSource), creations, ready);
     }
 
     /**
@@ -49,8 +50,23 @@ public final class Outbox implements AutoCloseable {
      * @return the outbox, which the application closes before the node and the data source
      */
     public static Outbox start(NGridNode node, DataSource dataSource) {
-        Outbox outbox =
-                new Outbox(Objects.requireNonNull(node, "node"), Objects.requireNonNull(dataSource, "dataSource"));
+        return start(node, dataSource, () -> true);
+    }
+
+    /**
+     * Starts a relay that sends nothing until the application is ready. Otherwise a publication that waits in the table could miss a
+     * subscription that the application creates as soon as there is a quorum.
+     *
+     * @param node the node whose cluster receives the elements
+     * @param dataSource as for {@link #start(NGridNode, DataSource)}
+     * @param ready is called by the relay's thread until it has returned {@code true} once; must not block
+     * @return the outbox
+     */
+    public static Outbox start(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
+        Outbox outbox = new Outbox(
+                Objects.requireNonNull(node, "node"),
+                Objects.requireNonNull(dataSource, "dataSource"),
+                Objects.requireNonNull(ready, "ready"));
         outbox.relay.start();
         return outbox;
     }

@@ -9,7 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.sql.SQLTimeoutException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +30,9 @@ final class OutboxTable {
     private static final int INLINE_BYTES = MAX_BATCH_BYTES / Selection.MAX_ROWS;
 
     private static final int MAX_ERROR_LENGTH = 1_000;
+
+    private static final String SERIALIZATION_FAILURE = "40001";
+    private static final String QUERY_CANCELED = "57014";
 
     private static final String SELECT_IDENTITY = "SELECT id FROM ngrid_outbox_id";
 
@@ -70,18 +73,19 @@ final class OutboxTable {
 
     /** Returns the random number that tells this table from others with the same cluster. The first relay chooses it. */
     long identity() throws SQLException {
-        try (RelayConnection connection = RelayConnection.open(dataSource);
-                Statement statement = connection.get().createStatement()) {
-            Long identity = firstLong(statement, SELECT_IDENTITY);
+        try (RelayConnection connection = RelayConnection.open(dataSource)) {
+            Long identity = firstLong(connection, SELECT_IDENTITY);
             if (identity != null) {
                 return identity;
             }
             long chosen = new SecureRandom().nextLong();
             try {
-                statement.executeUpdate("INSERT INTO ngrid_outbox_id (only_row, id) VALUES (1, " + chosen + ")");
+                connection
+                        .statement()
+                        .executeUpdate("INSERT INTO ngrid_outbox_id (only_row, id) VALUES (1, " + chosen + ")");
                 return chosen;
             } catch (SQLException e) {
-                Long ofAnotherRelay = firstLong(statement, SELECT_IDENTITY);
+                Long ofAnotherRelay = firstLong(connection, SELECT_IDENTITY);
                 if (ofAnotherRelay == null) {
                     throw e;
                 }
@@ -91,23 +95,22 @@ final class OutboxTable {
     }
 
     boolean hasRows() throws SQLException {
-        try (RelayConnection connection = RelayConnection.open(dataSource);
-                Statement statement = connection.get().createStatement()) {
-            return firstLong(statement, "SELECT MIN(id) FROM ngrid_outbox") != null;
+        try (RelayConnection connection = RelayConnection.open(dataSource)) {
+            return firstLong(connection, "SELECT MIN(id) FROM ngrid_outbox") != null;
         }
     }
 
-    private static @Nullable Long firstLong(Statement statement, String query) throws SQLException {
-        try (ResultSet result = statement.executeQuery(query)) {
+    private static @Nullable Long firstLong(RelayConnection connection, String query) throws SQLException {
+        try (ResultSet result = connection.statement().executeQuery(query)) {
             return result.next() ? result.getObject(1, Long.class) : null;
         }
     }
 
     Totals totals() throws SQLException {
         try (RelayConnection connection = RelayConnection.open(dataSource);
-                Statement statement = connection.get().createStatement();
-                ResultSet result =
-                        statement.executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at) FROM ngrid_outbox")) {
+                ResultSet result = connection
+                        .statement()
+                        .executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at) FROM ngrid_outbox")) {
             result.next();
             return new Totals(result.getLong(1), result.getLong(2), result.getLong(3));
         }
@@ -115,70 +118,86 @@ final class OutboxTable {
 
     void delete(SentBatch sent) throws SQLException {
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            delete(connection.get(), sent);
+            delete(connection, sent);
         }
     }
 
-    private static void delete(Connection connection, SentBatch sent) throws SQLException {
+    private static void delete(RelayConnection connection, SentBatch sent) throws SQLException {
         if (!sent.ids().isEmpty()) {
-            try (Statement statement = connection.createStatement()) {
-                // Only MariaDB executes these comments. It would otherwise scan a small table, and wait for every open
-                // transaction with a row in it.
-                statement.executeUpdate("DELETE /*! ngrid_outbox */ FROM ngrid_outbox /*! FORCE INDEX (PRIMARY) */"
-                        + " WHERE id IN " + list(sent.ids()) + " AND token IN " + list(sent.tokens()));
-            }
+            // Only MariaDB executes these comments. It would otherwise scan a small table, and wait for every open
+            // transaction with a row in it.
+            connection
+                    .statement()
+                    .executeUpdate("DELETE /*! ngrid_outbox */ FROM ngrid_outbox /*! FORCE INDEX (PRIMARY) */ WHERE "
+                            + matching(sent.ids(), sent.tokens()));
         }
+    }
+
+    private static String matching(List<Long> ids, List<Long> tokens) {
+        return ids.isEmpty() ? "1 = 0" : "id IN " + list(ids) + " AND token IN " + list(tokens);
     }
 
     /**
-     * Deletes the rows that have been sent, and then reads the next batch in the order of IDs. One statement chooses its rows, so the batch
-     * never lacks a row that was committed before one that it contains.
+     * Deletes the rows that have been sent, and then reads the next batch. One statement chooses its rows, so the batch never lacks a row that
+     * was committed before one that it contains.
      *
-     * @return null if the table has another identity, or if a row has been deleted meanwhile
+     * @param isDeleted whether this relay has deleted those rows before
+     * @return null if the table has another identity, or if another session has deleted one of the rows meanwhile
      */
     @Nullable
-    List<Row> deleteAndSelect(SentBatch sent, Selection selection, long identity) throws SQLException {
+    List<Row> deleteAndSelect(SentBatch sent, boolean isDeleted, Selection selection, long identity)
+            throws SQLException {
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            delete(connection.get(), sent);
-            List<Row> rows = select(connection.get(), selection, identity);
-            return rows == null ? null : withLargeContents(connection.get(), rows);
+            if (!isDeleted) {
+                delete(connection, sent);
+            }
+            List<Row> rows = select(connection, sent, selection, identity);
+            return rows == null ? null : withLargeContents(connection, rows);
+        } catch (SQLException e) {
+            if (SERIALIZATION_FAILURE.equals(e.getSQLState())) {
+                return null;
+            }
+            throw e;
         }
     }
 
     /** The content of a large row is empty. */
-    private static @Nullable List<Row> select(Connection connection, Selection selection, long identity)
-            throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement("SELECT o.id, o.token, o.destination, o.attempts,"
+    private static @Nullable List<Row> select(
+            RelayConnection connection, SentBatch sent, Selection selection, long identity) throws SQLException {
+        int probed = Math.min(1, sent.ids().size()); // one statement has deleted all of them
+        String remaining = matching(sent.ids().subList(0, probed), sent.tokens().subList(0, probed));
+        String query = "SELECT o.id, o.token, o.destination, o.attempts,"
                 + " CASE WHEN OCTET_LENGTH(o.content) <= " + INLINE_BYTES + " THEN o.content END,"
-                + " OCTET_LENGTH(o.content), (" + SELECT_IDENTITY + ") FROM ngrid_outbox o WHERE "
-                + selection.condition() + " ORDER BY o.id LIMIT " + selection.limit())) {
-            for (int i = 0; i < selection.destinations().size(); i++) {
-                select.setString(i + 1, selection.destinations().get(i));
-            }
-            List<Row> rows = new ArrayList<>();
-            long bytes = 0;
-            try (ResultSet result = select.executeQuery()) {
-                while (result.next()) {
-                    bytes += result.getLong(6);
-                    if (result.getLong(7) != identity) {
-                        return null;
-                    } else if (bytes > MAX_BATCH_BYTES && !rows.isEmpty()) {
-                        break;
-                    }
-                    byte[] content = result.getBytes(5);
-                    rows.add(new Row(
-                            result.getLong(1),
-                            result.getLong(2),
-                            result.getString(3),
-                            result.getInt(4),
-                            content == null ? new byte[0] : content));
+                + " OCTET_LENGTH(o.content), (" + SELECT_IDENTITY + "),"
+                + " (SELECT COUNT(*) FROM ngrid_outbox WHERE " + remaining + ") FROM ngrid_outbox o WHERE "
+                + selection.condition() + " ORDER BY " + selection.order() + " LIMIT " + selection.limit();
+        List<Row> rows = new ArrayList<>();
+        long bytes = 0;
+        try (ResultSet result = connection.statement().executeQuery(query)) {
+            while (result.next()) {
+                bytes += result.getLong(6);
+                if (result.getLong(7) != identity) {
+                    return null;
+                } else if (result.getLong(8) > 0) {
+                    throw new SQLException("a query still shows the rows that the relay has deleted; give it a DataSource"
+                            + " that reads from the primary, and a user whose policies permit DELETE");
+                } else if (bytes > MAX_BATCH_BYTES && !rows.isEmpty()) {
+                    break;
                 }
+                byte[] content = result.getBytes(5);
+                rows.add(new Row(
+                        result.getLong(1),
+                        result.getLong(2),
+                        result.getString(3),
+                        result.getInt(4),
+                        content == null ? new byte[0] : content));
             }
-            return rows;
         }
+        return rows;
     }
 
-    private static @Nullable List<Row> withLargeContents(Connection connection, List<Row> rows) throws SQLException {
+    private static @Nullable List<Row> withLargeContents(RelayConnection connection, List<Row> rows)
+            throws SQLException {
         List<Long> large = rows.stream()
                 .filter(row -> row.content().length == 0)
                 .map(Row::id)
@@ -187,9 +206,9 @@ final class OutboxTable {
             return rows;
         }
         Map<Long, byte[]> byToken = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet result =
-                        statement.executeQuery("SELECT token, content FROM ngrid_outbox WHERE id IN " + list(large))) {
+        try (ResultSet result = connection
+                .statement()
+                .executeQuery("SELECT token, content FROM ngrid_outbox WHERE id IN " + list(large))) {
             while (result.next()) {
                 byToken.put(result.getLong(1), result.getBytes(2));
             }
@@ -205,28 +224,33 @@ final class OutboxTable {
         return complete;
     }
 
-    /** Excludes a row and its ordering key from the batches, and schedules its retry. */
-    void markRefused(Row row, String reason, long retryMillis) throws SQLException {
-        update(row, reason, ", attempts = attempts + 1, retry_at = " + retryMillis);
+    /** Excludes a row and its ordering key from the batches, and schedules its retry. Returns false if the row is locked. */
+    boolean markRefused(Row row, String reason, long retryMillis) throws SQLException {
+        return update(row, reason, ", attempts = attempts + 1, retry_at = " + retryMillis);
     }
 
-    /** Shows operators why a row waits. */
+    /** Shows operators why a row waits, unless it is locked. */
     void describe(Row row, String reason) throws SQLException {
-        update(row, reason, "");
+        var unused = update(row, reason, "");
     }
 
-    private void update(Row row, String reason, String assignments) throws SQLException {
-        try (RelayConnection connection = RelayConnection.open(dataSource);
-                PreparedStatement update = connection
-                        .get()
-                        .prepareStatement("UPDATE ngrid_outbox SET last_error = ?" + assignments
-                                + " WHERE id = ? AND token = ?")) {
+    /** An operator who deletes the row holds its lock until the commit, for which the other rows must not wait. */
+    private boolean update(Row row, String reason, String assignments) throws SQLException {
+        try (RelayConnection connection = RelayConnection.open(dataSource)) {
+            PreparedStatement update = connection.prepare(
+                    "UPDATE ngrid_outbox SET last_error = ?" + assignments + " WHERE id = ? AND token = ?", 1);
             // Any character set of the database can store ASCII.
             String ascii = reason.replaceAll("[^ -~]", "?");
             update.setString(1, ascii.substring(0, Math.min(ascii.length(), MAX_ERROR_LENGTH)));
             update.setLong(2, row.id());
             update.setLong(3, row.token());
             update.executeUpdate();
+            return true;
+        } catch (SQLException e) {
+            if (e instanceof SQLTimeoutException || QUERY_CANCELED.equals(e.getSQLState())) {
+                return false;
+            }
+            throw e;
         }
     }
 

@@ -1,12 +1,12 @@
 package io.ngrid.outbox;
 
+import java.util.concurrent.TimeUnit;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,17 +23,19 @@ final class Relay {
     /** More than an element needs in a queue in addition to its row's content. */
     private static final int ELEMENT_OVERHEAD_BYTES = 64;
 
-    /** When the next pass is useful, in the order of urgency. */
+    /** The rows that share batches wait at most this long for the lanes and retries, and for one more batch. */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** The table shows each refused row, so the log need not name thousands. */
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** When to look for ordinary rows again. */
     enum Next {
         /** After the next commit or poll. */
         WHEN_NEEDED,
         /** After a short pause, in which more rows can join the batch, or another relay can finish. */
         SOON,
-        AT_ONCE;
-
-        Next or(Next other) {
-            return compareTo(other) >= 0 ? this : other;
-        }
+        AT_ONCE
     }
 
     private final NGridNode node;
@@ -41,6 +43,8 @@ final class Relay {
     private final Handover handover;
     private final Map<String, Lane> lanes = new HashMap<>();
     private boolean retriesMayBeDue;
+    private long retriesResumeNanos = System.nanoTime();
+    private long nextWarningNanos = System.nanoTime();
 
     Relay(NGridNode node, OutboxTable table, Handover handover) {
         this.node = node;
@@ -48,34 +52,12 @@ final class Relay {
         this.handover = handover;
     }
 
-    /** Sends at most three batches: the ordinary rows, those of one lane, and one refused row. */
-    Next pass() throws SQLException {
-        Next next = sendOrdinary();
-        Lane lane = nextLane().orElse(null);
-        if (lane != null && lane.dueNanos() - System.nanoTime() <= 0) {
-            next = next.or(send(lane));
-        }
-        return retriesMayBeDue ? next.or(retry()) : next;
-    }
-
-    /** Makes the next passes look for refused rows, until none is due. */
-    void checkRetries() {
-        retriesMayBeDue = true;
-    }
-
-    Optional<Lane> nextLane() {
-        long now = System.nanoTime();
-        return lanes.values().stream().min(Comparator.comparingLong(lane -> lane.dueNanos() - now));
-    }
-
-    long blockedDestinations() {
-        return lanes.values().stream().filter(Lane::isBlocked).count();
-    }
-
-    private Next sendOrdinary() throws SQLException {
-        Handover.Result result = handover.send(Selection.readyExcept(List.copyOf(lanes.keySet())));
+    /** Sends a batch of the rows that have no lane and are not refused. */
+    Next sendOrdinary() throws SQLException {
+        Handover.Result result = handover.send(Selection.readyExcept(lanes.keySet()));
         if (result instanceof Handover.Refused refused) {
-            return isolate(refused);
+            isolate(refused);
+            return Next.AT_ONCE;
         } else if (result instanceof Handover.Sent sent && sent.rows().isEmpty()) {
             return Next.WHEN_NEEDED;
         }
@@ -84,48 +66,90 @@ final class Relay {
                 : Next.SOON;
     }
 
-    private Next send(Lane lane) throws SQLException {
-        Handover.Result result = handover.send(lane.selection());
-        if (result instanceof Handover.Refused refused) {
-            return isolate(refused);
-        } else if (result instanceof Handover.Sent sent) {
-            if (lane.sent(sent.rows().size(), System.nanoTime())) {
-                lanes.remove(lane.destination());
-            }
-            return Next.AT_ONCE;
-        }
-        return Next.SOON;
+    /** The time until {@link #sendDelayed} has work; {@link Long#MAX_VALUE} if none is known. */
+    long nanosUntilDelayed() {
+        return retriesMayBeDue
+                ? 0
+                : nextLane().map(lane -> lane.dueNanos() - System.nanoTime()).orElse(Long.MAX_VALUE);
     }
 
-    private Next retry() throws SQLException {
+    /** Serves the lanes and the refused rows that are due, for one turn. Returns whether rows may have become ordinary. */
+    boolean sendDelayed() throws SQLException {
+        boolean released = false;
+        for (long end = System.nanoTime() + TURN_NANOS; end - System.nanoTime() > 0 && nanosUntilDelayed() <= 0; ) {
+            Lane lane = nextLane().orElse(null);
+            if (lane != null && lane.dueNanos() - System.nanoTime() <= 0) {
+                released |= send(lane);
+            }
+            if (retriesMayBeDue) {
+                released |= retry();
+            }
+        }
+        return released;
+    }
+
+    /** Makes the next turns look for refused rows, until none is due. */
+    void checkRetries() {
+        retriesMayBeDue = System.nanoTime() - retriesResumeNanos >= 0;
+    }
+
+    private Optional<Lane> nextLane() {
+        long now = System.nanoTime();
+        return lanes.values().stream().min(Comparator.comparingLong(lane -> lane.dueNanos() - now));
+    }
+
+    long blockedDestinations() {
+        return lanes.values().stream().filter(Lane::isBlocked).count();
+    }
+
+    private boolean send(Lane lane) throws SQLException {
+        Handover.Result result = handover.send(lane.selection());
+        if (result instanceof Handover.Refused refused) {
+            isolate(refused);
+        } else if (result instanceof Handover.Sent sent && lane.sent(sent.rows().size(), System.nanoTime())) {
+            lanes.remove(lane.destination());
+            return true;
+        }
+        return false;
+    }
+
+    private boolean retry() throws SQLException {
         long now = System.currentTimeMillis();
         Handover.Result result = handover.send(Selection.dueRetry(now, now + 2 * MAX_RETRY_MILLIS));
         if (result instanceof Handover.Refused refused) {
-            markRefused(refused.suspects().get(0), refused.reason());
+            if (!markRefused(refused.suspects().get(0), refused.reason())) {
+                retriesMayBeDue = false; // the next one would be the locked row again
+                retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
+            }
         } else if (result instanceof Handover.Sent sent) {
             retriesMayBeDue = !sent.rows().isEmpty();
-            sent.rows()
-                    .forEach(row -> LOG.info(
-                            "{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id()));
+            for (Row row : sent.rows()) {
+                LOG.info("{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id());
+            }
+            return retriesMayBeDue;
         }
-        return retriesMayBeDue ? Next.SOON : Next.WHEN_NEEDED;
+        return false;
     }
 
-    private Next isolate(Handover.Refused refused) throws SQLException {
+    private void isolate(Handover.Refused refused) throws SQLException {
         long now = System.nanoTime();
-        Row first = refused.suspects().get(0);
         if (!refused.alone()) {
             refused.suspects().stream()
                     .collect(Collectors.groupingBy(Row::destination))
                     .forEach((destination, rows) -> lane(destination, now).shrink(rows.size(), now));
-        } else if (refused.cause() == Handover.Cause.ROW) {
-            markRefused(first, refused.reason());
-        } else if (refused.cause() == Handover.Cause.CAPACITY && mayNeverFit(first)) {
-            markRefused(first, "its " + first.content().length + " bytes do not fit into capacity.bytes");
-        } else if (lane(first.destination(), now).pause(refused.reason(), now)) {
-            table.describe(first, refused.reason());
+            return;
         }
-        return Next.AT_ONCE;
+        Row row = refused.suspects().get(0);
+        boolean isTooLarge = refused.cause() == Handover.Cause.CAPACITY && mayNeverFit(row);
+        String reason =
+                isTooLarge ? "its " + row.content().length + " bytes do not fit into capacity.bytes" : refused.reason();
+        if ((isTooLarge || refused.cause() == Handover.Cause.ROW) && markRefused(row, reason)) {
+            return;
+        }
+        var unused = Selection.literal(row.destination());
+        if (lane(row.destination(), now).pause(reason, lanes.size(), System.nanoTime())) {
+            table.describe(row, reason);
+        }
     }
 
     private Lane lane(String destination, long nowNanos) {
@@ -144,10 +168,14 @@ final class Relay {
                         && queue.capacityBytes() < (long) row.content().length + ELEMENT_OVERHEAD_BYTES);
     }
 
-    private void markRefused(Row row, String reason) throws SQLException {
+    /** Returns false if the row is locked. */
+    private boolean markRefused(Row row, String reason) throws SQLException {
         long pause = Math.min(MIN_RETRY_MILLIS << Math.min(row.attempts(), 10), MAX_RETRY_MILLIS);
-        table.markRefused(row, reason, System.currentTimeMillis() + pause);
-        if (row.attempts() == 0) {
+        if (!table.markRefused(row, reason, System.currentTimeMillis() + pause)) {
+            return false;
+        }
+        if (row.attempts() == 0 && System.nanoTime() - nextWarningNanos >= 0) {
+            nextWarningNanos = System.nanoTime() + WARNING_INTERVAL_NANOS;
             LOG.warn(
                     "{} row={}: the outbox cannot send the row: {}. It is retried, and the rows with its ordering key wait."
                             + " To discard it, run: DELETE FROM ngrid_outbox WHERE id = {}",
@@ -156,5 +184,6 @@ final class Relay {
                     reason,
                     row.id());
         }
+        return true;
     }
 }

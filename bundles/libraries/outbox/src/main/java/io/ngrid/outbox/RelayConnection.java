@@ -1,18 +1,26 @@
 package io.ngrid.outbox;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
 import javax.sql.DataSource;
 
 /** A connection of the application's pool with the relay's settings. Not every pool resets them, so closing restores the earlier ones. */
 final class RelayConnection implements AutoCloseable {
+    /** The server must end a statement that waits for a lock. A network timeout alone would leave its session behind. */
+    private static final int STATEMENT_TIMEOUT_SECONDS = 20;
+
     /** Without it, a database host that has disappeared would stop the relay for good. */
     private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
 
     private final Connection connection;
     private boolean autoCommit = true;
-    private int isolation = Connection.TRANSACTION_READ_COMMITTED;
+    private boolean readsUncommitted;
     private boolean untimed;
+    private @Nullable Statement statement;
+    private int statementTimeout;
 
     private RelayConnection(Connection connection) {
         this.connection = connection;
@@ -39,23 +47,51 @@ final class RelayConnection implements AutoCloseable {
         if (!autoCommit) {
             connection.setAutoCommit(true);
         }
-        // A lower level would show uncommitted rows, and a higher one could block or abort the application's
-        // transactions.
-        isolation = connection.getTransactionIsolation();
-        if (isolation != Connection.TRANSACTION_READ_COMMITTED) {
+        // A higher level is never lowered: behind a pooler such as PgBouncer, the change would reach the application's transactions.
+        readsUncommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
+        if (readsUncommitted) {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         }
     }
 
-    Connection get() {
-        return connection;
+    /** Returns a statement that is valid until the next one is created, or this object is closed. */
+    Statement statement() throws SQLException {
+        closeStatement();
+        return timed(connection.createStatement(), STATEMENT_TIMEOUT_SECONDS);
+    }
+
+    /** Like {@link #statement}. */
+    PreparedStatement prepare(String sql, int timeoutSeconds) throws SQLException {
+        closeStatement();
+        return timed(connection.prepareStatement(sql), timeoutSeconds);
+    }
+
+    private <S extends Statement> S timed(S created, int seconds) throws SQLException {
+        statement = created;
+        statementTimeout = created.getQueryTimeout();
+        created.setQueryTimeout(seconds);
+        return created;
+    }
+
+    /** H2 keeps a statement's timeout for the whole session. */
+    private void closeStatement() throws SQLException {
+        try (Statement open = statement) {
+            statement = null;
+            if (open != null && !open.isClosed()) {
+                open.setQueryTimeout(statementTimeout);
+            }
+        }
     }
 
     @Override
     public void close() throws SQLException {
         try (connection) {
-            if (isolation != Connection.TRANSACTION_READ_COMMITTED) {
-                connection.setTransactionIsolation(isolation);
+            if (connection.isClosed()) {
+                return;
+            }
+            closeStatement();
+            if (readsUncommitted) {
+                connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
             }
             if (!autoCommit) {
                 connection.setAutoCommit(false);

@@ -1,5 +1,6 @@
 package io.ngrid.outbox;
 
+import java.util.function.BooleanSupplier;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
@@ -24,6 +25,9 @@ final class RelayThread {
     private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long CLOSE_MILLIS = 5_000;
 
+    /** Every start and election has a short time without a quorum. */
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** Counting a large backlog takes at most one part in so many of the time. */
     private static final int TOTALS_INTERVAL_FACTOR = 20;
 
@@ -31,6 +35,7 @@ final class RelayThread {
     private final OutboxTable table;
     private final Handover handover;
     private final Relay relay;
+    private BooleanSupplier ready;
     private final Thread thread = new Thread(this::run, "ngrid-outbox");
 
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -39,13 +44,18 @@ final class RelayThread {
 
     private volatile OutboxTable.Totals totals = OutboxTable.Totals.EMPTY;
     private volatile long blockedDestinations;
-    private volatile @Nullable Class<?> failureType;
+    private volatile boolean failing;
     private final Outboxes.Source source = this::status;
 
+    private Relay.Next next = Relay.Next.WHEN_NEEDED;
     private long pollNanos = MIN_POLL_NANOS;
+    private long pollDueNanos = System.nanoTime();
+    private long failingSinceNanos;
+    private @Nullable Class<?> loggedType;
     private long totalsDueNanos = System.nanoTime();
 
-    RelayThread(NGridNode node, OutboxTable table, PendingCreations creations) {
+    RelayThread(NGridNode node, OutboxTable table, PendingCreations creations, BooleanSupplier ready) {
+        this.ready = ready;
         this.node = node;
         this.table = table;
         this.handover = new Handover(node, table, creations);
@@ -93,44 +103,70 @@ final class RelayThread {
                 age,
                 current.refused(),
                 blockedDestinations,
-                failureType != null);
+                failing);
     }
 
     private void run() {
-        Relay.Next next = Relay.Next.WHEN_NEEDED;
         while (!closed) {
             try {
-                next = pass(next);
+                pass();
                 recovered();
-                await(next);
+                await();
             } catch (SQLException | RuntimeException | Error e) { // the rows depend on this thread
                 failed(e);
-                next = Relay.Next.WHEN_NEEDED;
                 sleep(nextPollNanos());
+                next = Relay.Next.WHEN_NEEDED;
+                pollDueNanos = System.nanoTime();
             }
         }
         finish();
     }
 
-    private Relay.Next pass(Relay.Next previous) throws SQLException {
+    private void pass() throws SQLException {
+        var unused = isReady(); // an application that is stopping may no longer say so at the last pass
         updateTotals();
-        boolean expectsRows = woken.getAndSet(false) || previous != Relay.Next.WHEN_NEEDED;
-        if (!expectsRows && relay.nextLane().isEmpty() && !table.hasRows()) {
-            return Relay.Next.WHEN_NEEDED;
+        if (woken.getAndSet(false) || next != Relay.Next.WHEN_NEEDED || pollFindsRows()) {
+            requireQuorum();
+            next = relay.sendOrdinary();
         }
-        if (!node.canServe()) { // a call would block, and the totals would become stale
+        if (relay.nanosUntilDelayed() <= 0) {
+            requireQuorum();
+            next = relay.sendDelayed() ? Relay.Next.AT_ONCE : next;
+            blockedDestinations = relay.blockedDestinations();
+        }
+    }
+
+    private boolean pollFindsRows() throws SQLException {
+        long now = System.nanoTime();
+        if (now - pollDueNanos < 0) {
+            return false;
+        }
+        pollDueNanos = now + nextPollNanos();
+        return table.hasRows();
+    }
+
+    /** A call would block, and the totals would become stale. */
+    private void requireQuorum() {
+        if (!node.canServe()) {
             throw new NoQuorumException(node.reason());
+        } else if (!isReady()) {
+            throw new NoQuorumException("the application has not created its queues and subscriptions yet");
         }
-        Relay.Next next = relay.pass();
-        blockedDestinations = relay.blockedDestinations();
-        return next;
+    }
+
+    private boolean isReady() {
+        if (!ready.getAsBoolean()) {
+            return false;
+        }
+        ready = () -> true;
+        return true;
     }
 
     private void updateTotals() throws SQLException {
         long start = System.nanoTime();
         if (start - totalsDueNanos >= 0) {
-            var unused = handover.identity();
             totals = table.totals();
+            var unused = handover.identity();
             totalsDueNanos = start + Math.max(MAX_POLL_NANOS, TOTALS_INTERVAL_FACTOR * (System.nanoTime() - start));
             if (totals.refused() > 0) {
                 relay.checkRetries();
@@ -138,7 +174,7 @@ final class RelayThread {
         }
     }
 
-    private void await(Relay.Next next) {
+    private void await() {
         switch (next) {
             case AT_ONCE -> {}
             case SOON -> sleep(BATCH_PAUSE_NANOS);
@@ -147,15 +183,17 @@ final class RelayThread {
     }
 
     private void awaitCommit() {
-        long now = System.nanoTime();
-        long untilLane = relay.nextLane().map(lane -> lane.dueNanos() - now).orElse(Long.MAX_VALUE);
-        long remaining = Math.min(nextPollNanos(), untilLane);
-        while (remaining > 0 && !closed && !woken.get()) {
+        while (!closed && !woken.get()) {
+            long now = System.nanoTime();
             if (commitExpected.getAndSet(false)) {
                 pollNanos = MIN_POLL_NANOS;
-                remaining = Math.min(remaining, MIN_POLL_NANOS);
+                pollDueNanos = now + Math.min(pollDueNanos - now, MIN_POLL_NANOS);
             }
-            remaining -= park(remaining);
+            long remaining = Math.min(pollDueNanos - now, relay.nanosUntilDelayed());
+            if (remaining <= 0) {
+                return;
+            }
+            var unused = park(remaining);
         }
     }
 
@@ -182,8 +220,8 @@ final class RelayThread {
     /** Without this pass, the rows of the last requests could wait until the application starts again. */
     private void finish() {
         try {
-            if (failureType == null && node.canServe() && table.hasRows()) {
-                var unused = relay.pass();
+            if (!failing && node.canServe() && isReady() && table.hasRows()) {
+                var unused = relay.sendOrdinary();
                 handover.deleteSent();
             }
         } catch (SQLException | RuntimeException e) {
@@ -196,25 +234,32 @@ final class RelayThread {
     private void failed(Throwable e) {
         handover.reset();
         Class<?> type = e instanceof SQLException ? SQLException.class : e.getClass();
-        if (type.equals(failureType) || closed) {
+        long now = System.nanoTime();
+        failingSinceNanos = failing ? failingSinceNanos : now;
+        failing = true;
+        if (type.equals(loggedType)
+                || closed
+                || (e instanceof NoQuorumException && now - failingSinceNanos < QUIET_NANOS)) {
             return;
         }
-        failureType = type;
-        if (e instanceof SQLException) {
+        loggedType = type;
+        if (e instanceof SQLException sql) {
+            boolean isMissing = String.valueOf(sql.getSQLState()).matches("42P01|42S0.");
             LOG.warn(
-                    "the outbox cannot use its tables, and keeps trying: {}. If they do not exist, create them with a"
-                            + " script in io/ngrid/outbox of ngrid-outbox.jar",
-                    Printable.message(e.toString()));
+                    "the outbox cannot use its tables, and keeps trying: {}{}",
+                    Printable.message(e.toString()),
+                    isMissing ? ". Create them with a script in io/ngrid/outbox of ngrid-outbox.jar" : "");
         } else if (e instanceof NGridException) {
-            LOG.warn("the outbox cannot reach the cluster, and keeps its rows: {}", Printable.message(e.getMessage()));
+            LOG.warn("the outbox cannot send to the cluster, and keeps its rows: {}", Printable.message(e.getMessage()));
         } else {
             LOG.error("the outbox has failed, and keeps trying", Printable.trace(e));
         }
     }
 
     private void recovered() {
-        if (failureType != null) {
-            failureType = null;
+        failing = false;
+        if (loggedType != null) {
+            loggedType = null;
             LOG.info("the outbox works again");
         }
     }

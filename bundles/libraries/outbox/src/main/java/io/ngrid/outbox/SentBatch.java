@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows that the cluster has received last from a table. It stores them as pairs of 64-bit numbers: an ID and its token. */
 record SentBatch(List<Long> ids, List<Long> tokens) {
-    static final SentBatch NONE = new SentBatch(List.of(), List.of());
-
     static byte[] encode(List<Row> rows) {
         ByteBuffer out = ByteBuffer.allocate(rows.size() * 2 * Long.BYTES);
         rows.forEach(row -> out.putLong(row.id()).putLong(row.token()));

@@ -12,6 +12,7 @@ CREATE TABLE IF NOT EXISTS ngrid_outbox (
   last_error  VARCHAR(1000)
 );
 
+CREATE INDEX IF NOT EXISTS ngrid_outbox_destination ON ngrid_outbox (destination, id);
 CREATE INDEX IF NOT EXISTS ngrid_outbox_refused ON ngrid_outbox (key_hash, retry_at) WHERE retry_at IS NOT NULL;
 
 -- The outbox inserts the only row.

@@ -96,6 +96,29 @@ class H2OutboxTest extends OutboxContract {
     }
 
     @Test
+    void aConnectionReturnsToThePoolAsItWas() throws Exception {
+        database.pool.getHikariConfigMXBean().setMaximumPoolSize(1);
+        Outbox outbox = start();
+        offerAll(outbox, jobs, List.of("a"));
+        awaitRows(0);
+        outbox.close();
+
+        assertThat(database.column(
+                        "SELECT setting_value FROM information_schema.settings WHERE setting_name = 'QUERY_TIMEOUT'"))
+                .containsExactly("0");
+    }
+
+    @Test
+    void aDestinationThatIsNoNameNeverReachesAQuery() throws Exception {
+        offerAll(withoutRelay(), jobs, List.of("a", "b"));
+        database.execute("UPDATE ngrid_outbox SET destination = 'o''clock' WHERE id = 1");
+        var unused = start();
+
+        awaitRows(1);
+        assertThat(content(jobs)).containsExactly("b");
+    }
+
+    @Test
     void twoDatabasesShareACluster() throws Exception {
         try (Database second = createDatabase()) {
             second.createTables();

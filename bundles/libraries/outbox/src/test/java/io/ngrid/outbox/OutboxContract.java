@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import com.zaxxer.hikari.HikariDataSource;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
@@ -150,11 +152,12 @@ abstract class OutboxContract {
         assertThat(content(jobs)).containsExactly("same", "same");
     }
 
-    @Test
-    void anOpenTransactionNeitherLeaksNorBlocksAndIsSentAfterLaterOnes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"READ_UNCOMMITTED", "REPEATABLE_READ", "SERIALIZABLE"})
+    void anOpenTransactionNeitherLeaksNorBlocksAndIsSentAfterLaterOnes(String isolation) throws Exception {
         try (HikariDataSource dirty = new HikariDataSource()) {
             dirty.setJdbcUrl(database.pool.getJdbcUrl());
-            dirty.setTransactionIsolation("TRANSACTION_READ_UNCOMMITTED");
+            dirty.setTransactionIsolation("TRANSACTION_" + isolation);
             dirty.setAutoCommit(false);
             Outbox outbox = start(node, dirty);
             List<String> expected = new ArrayList<>();
@@ -394,6 +397,56 @@ abstract class OutboxContract {
         var unused = start(grid.node(), database.pool);
         awaitRows(0);
         assertThat(grid.queue("jobs", Codecs.string())).isEmpty();
+    }
+
+    /** As with a replica that lags, or with a policy that hides the rows from a deletion. */
+    @Test
+    void aDeletionThatDoesNotShowRepeatsNothing() throws Exception {
+        AtomicBoolean ignored = new AtomicBoolean(true);
+        Outbox outbox = start(
+                node,
+                Interception.of(
+                        database.pool,
+                        (method, call) ->
+                                method.equals("executeUpdate") && ignored.get() && !jobs.isEmpty() ? 0 : call.call()));
+        offerAll(outbox, jobs, List.of("a"));
+        await().until(() -> status().failing());
+        ignored.set(false);
+
+        awaitRows(0);
+        assertThat(content(jobs)).containsExactly("a");
+    }
+
+    @Test
+    void aRefusedRowThatAnOperatorHasLockedDelaysNoOther() throws Exception {
+        Outbox inserts = withoutRelay();
+        offerAll(inserts, grid.queue("other", Codecs.string()), List.of("damaged"));
+        database.execute("UPDATE ngrid_outbox SET content = SUBSTRING(content, 1, 3)");
+        try (Connection operator = database.begin();
+                var statement = operator.createStatement()) {
+            statement.executeUpdate("DELETE FROM ngrid_outbox WHERE id = 1");
+            offerAll(start(), jobs, List.of("a"));
+
+            await().until(() -> jobs.size() == 1);
+            operator.commit();
+        }
+        awaitRows(0);
+    }
+
+    @Test
+    void manyFullQueuesAreReportedAndRecover() throws Exception {
+        Outbox outbox = start();
+        for (String name : numbers(40)) {
+            offerAll(
+                    outbox,
+                    grid.queue(QueueSettings.of("q" + name, "string").withCapacity(1), Codecs.string()),
+                    numbers(5));
+        }
+        await().until(() -> status().blockedDestinations() == 40);
+
+        numbers(40).forEach(name -> node.changeQueue(QueueSettings.of("q" + name, "string")));
+        awaitRows(0);
+        assertThat(content(grid.queue("q39", Codecs.string()))).isEqualTo(numbers(5));
     }
 
     @Test

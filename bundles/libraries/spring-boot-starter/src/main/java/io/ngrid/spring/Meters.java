@@ -117,12 +117,12 @@ final class Meters implements MeterBinder, AutoCloseable {
             }
             current.forEach((series, sample) -> meters.computeIfAbsent(series, key -> register(key, sample, registry)));
         });
-        histograms.forEach((registry, target) -> target.update(
-                families,
-                (family, point) -> register(
-                        new Series(family.getMetadata().getName(), point.getLabels()),
-                        new Sample(family, point),
-                        registry)));
+        histograms.forEach((registry, target) -> target.update(families, (family, point) -> {
+            Series series = new Series(family.getMetadata().getName(), point.getLabels());
+            Meter known = registered.getOrDefault(registry, Map.of()).get(series);
+            // Only registering again reveals the meter in a member of a composite. Micrometer warns of that.
+            return known != null ? known : register(series, new Sample(family, point), registry);
+        }));
     }
 
     /** The names are chosen so that Micrometer's Prometheus registry restores those of the counters and gauges. */

@@ -1,5 +1,6 @@
 package io.ngrid.spring;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.Escapes;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -50,7 +51,13 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
             return bean.matchesName(named.get().beanName());
         }
         if (named.isPresent() && wanted == named.get().kind()) {
-            return false; // another queue with the requested type arguments is not the one that was meant
+            // Another queue with the requested type arguments is not the one that was meant.
+            if (point.isRequired() && written(point).toClass() == wanted) {
+                throw new ConfigurationException(named.get().section() + " is a " + named.get().type()
+                        + ", so it cannot be injected as " + point.getResolvableType()
+                        + "; correct the type arguments, or its codec and classes");
+            }
+            return false;
         }
         return super.isAutowireCandidate(bean, point) && !(isDeclared(bean.getBeanName()) && givesWay(point));
     }

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /** Gives each transaction a {@link TransactionWatch}. Spring Boot would add a listener only to the managers that it creates itself. */
@@ -23,17 +22,17 @@ final class TransactionManagers implements BeanPostProcessor {
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof AbstractPlatformTransactionManager manager) {
             List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-            listeners.add(0, new Beginnings(manager instanceof JtaTransactionManager));
+            listeners.add(0, new Beginnings());
             manager.setTransactionExecutionListeners(listeners);
         }
         return bean;
     }
 
-    private record Beginnings(boolean global) implements TransactionExecutionListener {
+    private static final class Beginnings implements TransactionExecutionListener {
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             if (failure == null) {
-                var unused = TransactionWatch.current(global);
+                var unused = TransactionWatch.current(true);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.ngrid.spring;
 
+import org.springframework.util.ClassUtils;
 import io.ngrid.api.consumer.ListenerTransactions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -15,16 +16,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * callbacks, and does not tell the resources that it commits from those that were merely used during it.
  */
 final class TransactionWatch implements TransactionSynchronization {
+    private static final boolean HAS_JDBC = ClassUtils.isPresent(
+            "org.springframework.jdbc.datasource.ConnectionHolder", TransactionWatch.class.getClassLoader());
+
     private final List<Object> resources =
             List.copyOf(TransactionSynchronizationManager.getResourceMap().values());
-    private final boolean global;
+    private final boolean seenFromStart;
     private final ListenerTransactions.@Nullable Transaction ofListener;
     private final Map<Object, Integer> savepoints = new IdentityHashMap<>(0);
     private final List<Runnable> afterCommit = new ArrayList<>(0);
     private boolean ended;
 
-    private TransactionWatch(boolean global) {
-        this.global = global;
+    private TransactionWatch(boolean seenFromStart) {
+        this.seenFromStart = seenFromStart;
         ListenerTransactions listener = ListenerTransactions.current();
         this.ofListener = listener == null ? null : listener.begin(spansListenerMethod());
     }
@@ -39,10 +43,10 @@ final class TransactionWatch implements TransactionSynchronization {
     /**
      * Returns the watch of this thread's transaction, and creates it if necessary.
      *
-     * @param global whether a new watch is for a JTA transaction, which enlists each resource on its first use
+     * @param beginning whether the transaction has just begun
      * @return null unless a transaction that can write is in progress
      */
-    static @Nullable TransactionWatch current(boolean global) {
+    static @Nullable TransactionWatch current(boolean beginning) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()
                 || !TransactionSynchronizationManager.isActualTransactionActive()
                 || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
@@ -53,15 +57,20 @@ final class TransactionWatch implements TransactionSynchronization {
                 return watch.ended ? null : watch;
             }
         }
-        TransactionWatch watch = new TransactionWatch(global);
+        TransactionWatch watch = new TransactionWatch(beginning);
         TransactionSynchronizationManager.registerSynchronization(watch);
         return watch;
+    }
+
+    /** False also for a method that has joined a completed transaction from one of its callbacks, which Spring reports as active. */
+    boolean isSeenFromStart() {
+        return seenFromStart;
     }
 
     /** Whether the transaction commits what is written through this factory of connections. */
     boolean covers(Object factory) {
         Object resource = TransactionSynchronizationManager.getResource(factory);
-        return global || (resource != null && resources.contains(resource));
+        return resource != null && resources.contains(resource);
     }
 
     /** Runs an action once after the commit, however often it is added. */
@@ -88,6 +97,13 @@ final class TransactionWatch implements TransactionSynchronization {
     public void savepointRollback(Object savepoint) {
         if (ofListener != null) {
             ofListener.rollBackTo(savepoints.getOrDefault(savepoint, 0));
+        }
+    }
+
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        if (HAS_JDBC && ofListener != null && ofListener.decidesAnAcknowledgement()) {
+            resources.forEach(AbortedTransactions::refuse);
         }
     }
 

@@ -1,5 +1,9 @@
 package io.ngrid.spring;
 
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationContext;
+import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridNode;
@@ -31,7 +35,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
  *
  * @since 1.12
  */
-public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
+public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAware, AutoCloseable {
     private interface Insert {
         void run(Connection connection) throws SQLException;
     }
@@ -40,11 +44,15 @@ public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private volatile Outbox outbox;
-    private volatile boolean running = true;
+    private volatile boolean running;
+    private volatile boolean closed;
+    private @Nullable ApplicationContext context;
+    private volatile BooleanSupplier declared = () -> false;
     private final Runnable wakeUp = () -> outbox().wakeUp();
 
     /**
-     * Starts an outbox. An application with several databases declares one such bean for each.
+     * Creates an outbox, which must become a bean. Its relay begins when the declared queues and subscriptions exist. An application with
+     * several databases declares one for each.
      *
      * @param node the node whose cluster receives the elements
      * @param dataSource the data source of the application's transaction manager
@@ -55,7 +63,7 @@ public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
                 ? Objects.requireNonNull(proxy.getTargetDataSource()) // as a transaction manager does
                 : dataSource;
         this.jdbc = new JdbcTemplate(this.dataSource);
-        this.outbox = Outbox.start(node, this.dataSource);
+        this.outbox = Outbox.start(node, this.dataSource, () -> declared.getAsBoolean());
     }
 
     /**
@@ -108,14 +116,15 @@ public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
 
     private void inTransaction(Insert insert) {
         TransactionWatch transaction = TransactionWatch.current(false);
-        if (transaction == null) {
-            throw new IllegalTransactionStateException(
-                    "the outbox needs a transaction that is neither read-only nor"
-                            + " complete; call it from a @Transactional method of another bean, or offer to the queue directly");
+        if (transaction == null || !transaction.isSeenFromStart()) {
+            throw new IllegalTransactionStateException("the outbox needs an open transaction that can write, and whose"
+                    + " manager is a bean; call it from a @Transactional method of another bean. In a"
+                    + " @TransactionalEventListener, use the phase BEFORE_COMMIT, or REQUIRES_NEW");
         }
         if (!transaction.covers(dataSource)) {
             throw new IllegalTransactionStateException("the current transaction does not include the data source of"
-                    + " this outbox; declare a TransactionalOutbox for the data source of its transaction manager");
+                    + " this outbox; declare a TransactionalOutbox for the data source of its transaction manager."
+                    + " With JTA, pass an enlisted connection to an Outbox");
         }
         jdbc.execute((ConnectionCallback<Boolean>) connection -> {
             insert.run(connection);
@@ -128,20 +137,30 @@ public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
         return outbox;
     }
 
-    /** Resumes the relay. Spring stops it in a test context that is not in use, which may share its database with others. */
+    @Override
+    public synchronized void setApplicationContext(ApplicationContext owner) {
+        context = owner;
+    }
+
+    /** Spring also stops and starts a test context that is not in use, which may share its database with others. */
     @Override
     public synchronized void start() {
-        if (!running) {
-            outbox = Outbox.start(node, dataSource);
-            running = true;
+        GridLifecycle grid = context == null
+                ? null
+                : context.getBeanProvider(GridLifecycle.class).getIfAvailable();
+        declared = () -> grid == null || grid.check().ok();
+        if (closed) {
+            outbox = Outbox.start(node, dataSource, declared);
+            closed = false;
         }
+        running = true;
     }
 
     /** Stops the relay; see {@link Outbox#close}. */
     @Override
     public void stop() {
         running = false;
-        outbox.close();
+        close();
     }
 
     @Override
@@ -158,8 +177,9 @@ public class TransactionalOutbox implements SmartLifecycle, AutoCloseable {
     /** Stops the relay also if the context has failed to start. */
     @Override
     public void close() {
-        if (running) {
-            stop();
+        if (!closed) {
+            closed = true;
+            outbox.close();
         }
     }
 }

@@ -109,7 +109,7 @@ class ListenerTransactionTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static QueueListener<String> bean(ConfigurableApplicationContext owner, QueueListener<String> listener) {
+    static QueueListener<String> bean(ConfigurableApplicationContext owner, QueueListener<String> listener) {
         return (QueueListener<String>) owner.getAutowireCapableBeanFactory().initializeBean(listener, "listener");
     }
 

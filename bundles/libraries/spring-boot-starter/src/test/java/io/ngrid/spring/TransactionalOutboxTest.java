@@ -1,9 +1,16 @@
 package io.ngrid.spring;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static io.ngrid.spring.Applications.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.QueueListener;
+import org.springframework.transaction.PlatformTransactionManager;
+import java.util.ArrayList;
+import java.util.List;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeaderFilter;
@@ -102,21 +109,33 @@ class TransactionalOutboxTest {
     void refusesACallThatNoTransactionWouldCommit() {
         // With this setting, the pool would silently roll such a row back.
         run("spring.datasource.hikari.auto-commit=false");
-        assertRefused("needs a transaction");
+        assertRefused("needs an open transaction");
 
+        List<Throwable> late = new ArrayList<>();
         TransactionTemplate readOnly = new TransactionTemplate(transactions.getTransactionManager());
         readOnly.setReadOnly(true);
-        readOnly.executeWithoutResult(status -> assertRefused("needs a transaction"));
+        readOnly.executeWithoutResult(status -> assertRefused("needs an open transaction"));
 
         transactions.executeWithoutResult(
                 status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public void afterCommit() {
-                        assertRefused("needs a transaction");
+                        assertRefused("needs an open transaction");
+                    }
+
+                    /** Like an event listener that calls a transactional service. Spring only logs an exception here. */
+                    @Override
+                    public void afterCompletion(int outcome) {
+                        late.add(catchThrowable(
+                                () -> transactions.executeWithoutResult(joined -> outbox.offer(jobs, "a"))));
                     }
                 }));
 
-        new TransactionTemplate(new DataSourceTransactionManager(database("other"))).executeWithoutResult(status -> {
+        assertThat(late).singleElement().asString().contains("BEFORE_COMMIT");
+
+        PlatformTransactionManager other = (PlatformTransactionManager) context.getAutowireCapableBeanFactory()
+                .initializeBean(new DataSourceTransactionManager(database("other")), "other");
+        new TransactionTemplate(other).executeWithoutResult(status -> {
             assertRefused("does not include the data source");
             jdbc.execute("SELECT 1"); // binds a connection, which this transaction does not commit
             assertRefused("does not include the data source");
@@ -140,6 +159,37 @@ class TransactionalOutboxTest {
         context.start();
         awaitEmptyTable();
         assertThat(jobs).containsExactly("a");
+    }
+
+    static class Audit {
+        @Bean
+        QueueListener<String> audit() {
+            return element -> {};
+        }
+    }
+
+    /** Publishes while the context starts, and gives the relay time to send that too early. */
+    static class EarlyPublisher {
+        @Bean
+        Boolean published(TransactionalOutbox outbox, TransactionTemplate transactions, DistributedTopic<String> news) {
+            transactions.executeWithoutResult(status -> outbox.publish(news, "early"));
+            await().until(() -> Outboxes.statuses().get(0).failing());
+            return true;
+        }
+    }
+
+    @Test
+    void aPublicationWaitsForTheDeclaredSubscriptions() {
+        run("""
+                ngrid.topic.news.codec=string
+                ngrid.worker.audit.topic=news
+                ngrid.worker.audit.subscription=audit
+                ngrid.worker.audit.enabled=false
+                """, Audit.class, EarlyPublisher.class);
+
+        awaitEmptyTable();
+        assertThat(context.getBean(NGridNode.class).queue("news.audit", Codecs.string()))
+                .containsExactly("early");
     }
 
     static class Routing {
