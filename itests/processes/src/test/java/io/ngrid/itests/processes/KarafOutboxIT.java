@@ -88,6 +88,7 @@ class KarafOutboxIT {
                                 .toUri();
         KarafNodes.awaitBoot(instance);
         karaf.run("feature:install ngrid-outbox");
+        eventually().until(() -> karaf.shell("ngrid:queue-list").contains("bookings"));
         karaf.run("bundle:install -s " + bundles);
     }
 

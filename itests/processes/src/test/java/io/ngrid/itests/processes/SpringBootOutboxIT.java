@@ -71,9 +71,7 @@ class SpringBootOutboxIT {
                 // The worker outlasts each outage of the database.
                 "--ngrid.queue.orders.max.deliveries=100",
                 "--ngrid.worker.orderWorker.retry.delay.max=2s");
-        instances.start(0);
-        instances.awaitProbe(0, "liveness"); // it has created the tables
-        restart(1, 2);
+        restart(0, 1, 2);
         await().until(() -> instances.put(0, "/prices/tea?cents=300") == 200);
     }
 
@@ -162,9 +160,11 @@ class SpringBootOutboxIT {
         };
     }
 
+    /** Starts one instance at a time, because PostgreSQL cannot create a table concurrently, and so that no start delays another. */
     private void restart(int... stopped) throws IOException {
         for (int instance : stopped) {
             instances.start(instance);
+            instances.awaitProbe(instance, "liveness");
         }
         IntStream.range(0, 3).forEach(instances::awaitReady);
     }

@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes.bookings;
 
+import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.outbox.Outbox;
@@ -44,11 +45,6 @@ public class Bookings {
     private DistributedQueue<String> queue;
     private Outbox outbox;
 
-    @Reference(target = "(ngrid.queue=bookings)")
-    void setQueue(DistributedQueue<String> queue) {
-        this.queue = queue;
-    }
-
     @Activate
     void activate() throws SQLException, IOException {
         database.setURL("jdbc:h2:mem:bookings;DB_CLOSE_DELAY=-1"); // it lives in the bundle of H2
@@ -59,6 +55,8 @@ public class Bookings {
             statement.execute("CREATE SEQUENCE IF NOT EXISTS ids");
             statement.execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         }
+        // An injected queue would wait for the next node during the deactivation.
+        queue = node.queue("bookings", Codecs.string());
         outbox = Outbox.start(node, database);
         new Thread(booking, "bookings").start();
     }
@@ -67,7 +65,8 @@ public class Bookings {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
-            while (!stop.await(20, TimeUnit.MILLISECONDS)) {
+            for (boolean last = false; !last; ) {
+                last = stop.await(20, TimeUnit.MILLISECONDS); // so each deactivation has a transaction in progress
                 String id = query("SELECT NEXT VALUE FOR ids").get(0);
                 statement.executeUpdate("INSERT INTO bookings VALUES (" + id + ")");
                 outbox.offer(connection, queue, id);
