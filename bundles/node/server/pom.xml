@@ -109,7 +109,8 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
-      <version>7.1.1</version>
+      <!-- 7.1 reads the range SUN-SUN differently, and stored schedules must keep their meaning. -->
+      <version>7.0.8</version>
       <scope>test</scope>
     </dependency>
     <!-- For its mutants. -->

@@ -36,16 +36,17 @@ class RouteTest {
             """)
     void classifies(
             String address,
-            InetAddress dialed,
+            String dialed,
             boolean several,
             String host,
-            InetAddress listening,
+            String listening,
             boolean self,
             AddressKind kind)
             throws Exception {
-        Route route = new Route(InetAddress.getByName("10.0.0.1"), dialed, several);
+        Route route = new Route(InetAddress.getByName("10.0.0.1"), InetAddress.getByName(dialed), several);
+        InetAddress bound = listening == null ? null : InetAddress.getByName(listening);
 
-        assertThat(route.classify(PeerAddress.parse(address), host, 7400, listening, self))
+        assertThat(route.classify(PeerAddress.parse(address), host, 7400, bound, self))
                 .isEqualTo(kind);
     }
 }

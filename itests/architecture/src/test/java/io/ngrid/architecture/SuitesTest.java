@@ -100,7 +100,7 @@ class SuitesTest {
         assertThat(settings)
                 .as("the number of settings that select tests")
                 .isEqualTo(Map.of(
-                        "pom.xml", 14,
+                        "pom.xml", 16,
                         "itests/camel/pom.xml", 4,
                         "itests/karaf/pom.xml", 2,
                         "itests/processes/pom.xml", 2));
@@ -113,6 +113,14 @@ class SuitesTest {
         assertThat(values("ngrid.test.excludedTags", profile(pom, "ci"))).containsExactly("${ngrid.test.suites}");
         assertThat(profile(pom, "suite")).contains("<ngrid.test.excludedTags/>");
         assertThat(profile(pom, "full")).contains("<ngrid.test.excludedTags/>");
+    }
+
+    @Test
+    void integrationTestsAreSkippedOnlyWithAllOthers() {
+        String pom = read("pom.xml");
+
+        assertThat(values("skipTests", pom)).startsWith("false");
+        assertThat(values("skipITs", pom)).containsExactly("${skipTests}");
     }
 
     @Test

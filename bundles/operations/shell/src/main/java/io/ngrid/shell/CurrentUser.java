@@ -12,9 +12,16 @@ final class CurrentUser {
     private CurrentUser() {}
 
     /** Returns null if a bundle runs the command without a login. */
-    @SuppressWarnings("removal") // the only way to get the user in Karaf 4.4
+    @SuppressWarnings("removal") // Subject.current exists since Java 18, and Subject.getSubject can fail since Java 23.
     static @Nullable Subject subject() {
-        return Subject.getSubject(AccessController.getContext());
+        if (Runtime.version().feature() < 18) {
+            return Subject.getSubject(AccessController.getContext());
+        }
+        try {
+            return (Subject) Subject.class.getMethod("current").invoke(null);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot determine the user of the command", e);
+        }
     }
 
     static boolean hasRole(Subject user, String role) {
