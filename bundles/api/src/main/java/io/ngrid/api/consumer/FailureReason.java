@@ -96,6 +96,17 @@ public final class FailureReason {
     }
 
     /**
+     * Removes the note of {@link #traceOn}, for a dead letter that keeps the trace itself.
+     *
+     * @param reason a result of {@link #text}
+     * @return the reason with its other notes
+     * @since 1.12
+     */
+    public static String withoutNode(String reason) {
+        return reason.replaceFirst(" \\[stack trace on [^\\]]*]$|; stack trace on [^\\]]*(?=]$)", "");
+    }
+
+    /**
      * Returns the exception for a log.
      *
      * @return the exception, or a copy if it is not safe to print
@@ -148,10 +159,24 @@ public final class FailureReason {
     static String message(Throwable thrown) {
         try {
             String message = thrown.getMessage();
-            return message == null ? "" : shorten(message.strip(), Printable.MAX_MESSAGE);
+            return message == null ? "" : cleaned(message);
         } catch (Throwable e) {
             return "(its message cannot be read)";
         }
+    }
+
+    /** The first line of an ordinary stack trace. Some exceptions describe themselves only there. */
+    static String heading(Throwable thrown) {
+        try {
+            return cleaned(thrown.toString());
+        } catch (Throwable e) {
+            String message = message(thrown);
+            return thrown.getClass().getName() + (message.isEmpty() ? "" : ": " + message);
+        }
+    }
+
+    private static String cleaned(String text) {
+        return shorten(Passwords.mask(text.strip()), Printable.MAX_MESSAGE);
     }
 
     static StackTraceElement[] stack(Throwable thrown) {
@@ -182,7 +207,12 @@ public final class FailureReason {
     private static String describe(Throwable thrown, String message) {
         String name = thrown.getClass().getName(); // getSimpleName() can load the enclosing class
         String shortName = name.substring(name.lastIndexOf('.') + 1);
-        return message.isEmpty() ? shortName : shortName + ": " + oneLine(message);
+        if (!message.isEmpty()) {
+            return shortName + ": " + oneLine(message);
+        }
+        String heading = oneLine(heading(thrown));
+        String detail = heading.replaceFirst("^(" + Pattern.quote(name) + "|" + Pattern.quote(shortName) + "):? *", "");
+        return detail.isEmpty() ? shortName : shortName + ": " + detail;
     }
 
     private static String oneLine(String text) {

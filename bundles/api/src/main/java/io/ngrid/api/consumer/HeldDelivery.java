@@ -19,10 +19,13 @@ final class HeldDelivery<E> {
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
     private final LeaseTimer timer;
     private volatile long startNanos;
+    private volatile long expiryNanos;
+    private volatile boolean settled;
 
     HeldDelivery(Delivery<E> delivery, LeaseTimer timer) {
         this.delivery = delivery;
         this.timer = timer;
+        this.expiryNanos = timer.expiry();
     }
 
     Delivery<E> delivery() {
@@ -70,6 +73,27 @@ final class HeldDelivery<E> {
     /** Schedules its renewals on {@link System#nanoTime}. */
     LeaseTimer timer() {
         return timer;
+    }
+
+    /** Records that the listener has settled the delivery, or has tried to after it had become stale. */
+    void markSettled() {
+        settled = true;
+    }
+
+    boolean isSettled() {
+        return settled;
+    }
+
+    /** Records a successful renewal. */
+    void extendedTo(long nanos) {
+        if (nanos - expiryNanos > 0) {
+            expiryNanos = nanos;
+        }
+    }
+
+    /** Whether a stale renewal is due to the time. It is also stale after a settlement, or if an operator has removed the element. */
+    boolean hasExpired(long nowNanos) {
+        return !settled && nowNanos - expiryNanos >= 0;
     }
 
     long processingNanos(long nowNanos) {

@@ -174,7 +174,7 @@ final class LeaseKeeper<E> {
         for (HeldDelivery<E> entry : kept) {
             if (due && entry.timer().isDue(nowNanos + interval / 2)) { // early, to share the batch
                 try {
-                    var unused = entry.timer().renew(nowNanos, () -> extend(entry));
+                    var unused = entry.timer().renew(nowNanos, () -> extend(entry, nowNanos));
                 } catch (RuntimeException e) { // an application's wrapper must not prevent the other renewals
                     LOG.debug("queue={} {}: cannot extend the lease; retrying", queue, entry, Printable.trace(e));
                 }
@@ -184,7 +184,7 @@ final class LeaseKeeper<E> {
         return wait;
     }
 
-    private CompletableFuture<?> extend(HeldDelivery<E> entry) {
+    private CompletableFuture<?> extend(HeldDelivery<E> entry, long sentNanos) {
         Duration lease = settings.lease();
         CompletableFuture<?> started =
                 entry.delivery() instanceof WorkerDelivery own ? own.startRenewal(lease, lease) : null;
@@ -193,8 +193,13 @@ final class LeaseKeeper<E> {
         return extension.whenComplete((valid, error) -> {
             boolean stale =
                     error == null ? Boolean.FALSE.equals(valid) : cause(error) instanceof StaleDeliveryException;
-            if (stale && held.remove(entry)) {
-                if (entry.dropWaiting()) {
+            if (!stale && error == null) {
+                entry.extendedTo(sentNanos + lease.toNanos());
+            } else if (stale && held.remove(entry)) {
+                boolean wasWaiting = entry.dropWaiting();
+                if (!entry.hasExpired(System.nanoTime())) {
+                    LOG.debug("queue={} {}: the element is settled or removed", queue, entry);
+                } else if (wasWaiting) {
                     LOG.info("queue={} {}: the lease expired before a worker was available", queue, entry);
                 } else if (entry.isProcessing()) {
                     LOG.warn(

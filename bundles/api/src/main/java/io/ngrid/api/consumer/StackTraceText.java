@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The stack trace that a dead letter keeps. It copies what it needs from an exception, so that formatting runs no application code and is left to
@@ -30,14 +32,14 @@ public final class StackTraceText {
     private static final int HEADING_BYTES = 240;
     private static final int FRAME_BYTES = 240;
 
-    /** Room for the two lines that count the other frames of an exception, or for the line that counts omitted causes. */
-    private static final int NOTE_BYTES = 52;
+    /** Room for one line that counts frames, causes or suppressed exceptions. */
+    private static final int NOTE_BYTES = 30;
 
     private static final String GAP = "...";
 
     /** @param omittedBefore the number of causes between the previous exception and this one */
     @SuppressWarnings("ArrayRecordComponent") // never compared or modified
-    private record Link(String heading, StackTraceElement[] stack, int omittedBefore) {}
+    private record Link(String heading, StackTraceElement[] stack, int omittedBefore, int suppressed) {}
 
     private final List<Link> links;
 
@@ -59,23 +61,22 @@ public final class StackTraceText {
         }
         List<Link> links = new ArrayList<>();
         for (Throwable each : kept) {
-            String message = FailureReason.message(each);
             links.add(new Link(
-                    each.getClass().getName() + (message.isEmpty() ? "" : ": " + message),
+                    FailureReason.heading(each),
                     FailureReason.stack(each),
-                    links.size() == OUTERMOST ? seen.size() - kept.size() : 0));
+                    links.size() == OUTERMOST ? seen.size() - kept.size() : 0,
+                    each.getSuppressed().length));
         }
         return new StackTraceText(links);
     }
 
     /** Describes where a thread was. */
     static StackTraceText of(String heading, StackTraceElement[] stack) {
-        return new StackTraceText(List.of(new Link(heading, stack, 0)));
+        return new StackTraceText(List.of(new Link(heading, stack, 0, 0)));
     }
 
     /**
-     * Formats the trace much as {@link Throwable#printStackTrace} does. Long stacks lose their middle, because the first frames show what has
-     * failed, and the last ones show the listener.
+     * Formats the trace much as {@link Throwable#printStackTrace} does. A long stack keeps the frames that {@link FrameOrder} prefers.
      *
      * @return lines of printable text, in at most {@link #MAX_BYTES}
      */
@@ -83,14 +84,15 @@ public final class StackTraceText {
         List<Section> sections = new ArrayList<>();
         int room = MAX_BYTES - NOTE_BYTES;
         List<StackTraceElement> enclosing = List.of();
+        FrameOrder order = new FrameOrder(aboveWorker(links.get(0).stack));
         for (Link link : links) {
             boolean isRoot = sections.size() == links.size() - 1;
             String heading = fit(
                     (sections.isEmpty() ? "" : "Caused by: ") + link.heading,
                     isRoot ? ROOT_HEADING_BYTES : HEADING_BYTES);
             List<StackTraceElement> frames = aboveWorker(link.stack);
-            sections.add(new Section(link.omittedBefore, heading, frames, enclosing));
-            room -= lineBytes(heading) + NOTE_BYTES;
+            sections.add(new Section(link, heading, frames, enclosing, order));
+            room -= lineBytes(heading) + (link.suppressed > 0 ? 3 : 2) * NOTE_BYTES;
             enclosing = frames;
         }
         // The exceptions take turns at the remaining room. The root cause comes first, and has two turns.
@@ -148,63 +150,73 @@ public final class StackTraceText {
 
     /** The lines of one exception. */
     private static final class Section {
-        private final int omittedCauses;
+        private final Link link;
         private final String heading;
         private final List<StackTraceElement> frames;
 
         /** The number of its last frames that the enclosing exception has too. */
         private final int common;
 
-        private final List<String> first = new ArrayList<>();
-        private final List<String> last = new ArrayList<>();
+        private final List<Integer> positions;
+        private final TreeMap<Integer, String> shown = new TreeMap<>();
 
-        Section(int omittedCauses, String heading, List<StackTraceElement> all, List<StackTraceElement> enclosing) {
+        Section(
+                Link link,
+                String heading,
+                List<StackTraceElement> all,
+                List<StackTraceElement> enclosing,
+                FrameOrder order) {
             int shared = 0;
             while (shared < Math.min(all.size() - 1, enclosing.size())
                     && all.get(all.size() - 1 - shared).equals(enclosing.get(enclosing.size() - 1 - shared))) {
                 shared++;
             }
-            this.omittedCauses = omittedCauses;
+            this.link = link;
             this.heading = heading;
             this.frames = all.subList(0, all.size() - shared);
             this.common = shared;
+            this.positions = order.positions(frames);
         }
 
-        /** Adds a frame if one remains and fits, and returns its size. Every third frame is taken from the end. */
+        /** Adds a frame if one remains and fits, and returns the room that it takes. */
         int showNext(int room) {
-            if (omittedFrames() == 0) {
+            if (shown.size() == frames.size()) {
                 return 0;
             }
-            boolean fromEnd = (first.size() + last.size()) % 3 == 2;
-            String line =
-                    fit("    at " + frames.get(fromEnd ? frames.size() - 1 - last.size() : first.size()), FRAME_BYTES);
-            if (lineBytes(line) > room) {
+            int position = positions.get(shown.size());
+            String line = fit("    at " + frames.get(position), FRAME_BYTES);
+            boolean splitsGap = isOmitted(position - 1) && isOmitted(position + 1);
+            int bytes = lineBytes(line) + (splitsGap ? NOTE_BYTES : 0);
+            if (bytes > room) {
                 return 0;
             }
-            if (fromEnd) {
-                last.add(0, line);
-            } else {
-                first.add(line);
-            }
-            return lineBytes(line);
+            shown.put(position, line);
+            return bytes;
         }
 
-        private int omittedFrames() {
-            return frames.size() - first.size() - last.size();
+        private boolean isOmitted(int position) {
+            return position >= 0 && position < frames.size() && !shown.containsKey(position);
         }
 
         void addTo(List<String> lines) {
-            if (omittedCauses > 0) {
-                lines.add("... " + omittedCauses + (omittedCauses == 1 ? " cause omitted" : " causes omitted"));
+            if (link.omittedBefore > 0) {
+                lines.add("... " + link.omittedBefore + (link.omittedBefore == 1 ? " cause" : " causes") + " omitted");
             }
             lines.add(heading);
-            lines.addAll(first);
-            if (omittedFrames() > 0) {
-                lines.add("    ... " + omittedFrames() + " omitted");
+            int next = 0;
+            for (Map.Entry<Integer, String> frame : shown.entrySet()) {
+                addCount(lines, frame.getKey() - next, "omitted");
+                lines.add(frame.getValue());
+                next = frame.getKey() + 1;
             }
-            lines.addAll(last);
-            if (common > 0) {
-                lines.add("    ... " + common + " more");
+            addCount(lines, frames.size() - next, "omitted");
+            addCount(lines, common, "more");
+            addCount(lines, link.suppressed, "suppressed");
+        }
+
+        private static void addCount(List<String> lines, int count, String what) {
+            if (count > 0) {
+                lines.add("    ... " + count + " " + what);
             }
         }
     }

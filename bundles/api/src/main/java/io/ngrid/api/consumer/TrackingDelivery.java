@@ -37,8 +37,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private final Delivery<E> delivery;
     private final @Nullable EarlyReceive<E> early;
     private final ListenerTransactions transactions;
-    private volatile boolean settled;
     private volatile boolean reportedLost;
+    private volatile boolean deadLetter;
 
     // Guarded by this.
     private Step step = Step.NONE;
@@ -94,7 +94,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** The failure of a listener that has not repeated the acknowledgement or the parts that a rollback has discarded; otherwise null. */
     synchronized @Nullable Exception rollbackFailure() {
-        return rolledBack && !settled && added == null && step == Step.NONE
+        return rolledBack && !isSettled() && added == null && step == Step.NONE
                 ? notCommitted("a rollback has discarded its acknowledgement")
                 : null;
     }
@@ -108,7 +108,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** Whether the listener settled the delivery, or tried to after it had become stale. */
     boolean isSettled() {
-        return settled;
+        return held.isSettled();
     }
 
     /**
@@ -135,7 +135,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         step = status == AtomicResult.Status.DUPLICATE ? Step.DUPLICATE : Step.OPEN;
         refusal = status == AtomicResult.Status.FULL ? new CapacityReachedException() : null;
         if (status == AtomicResult.Status.DONE) {
-            settled = true;
+            held.markSettled();
         }
     }
 
@@ -152,9 +152,9 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private void settle(Runnable call) {
         try {
             call.run();
-            settled = true;
+            held.markSettled();
         } catch (StaleDeliveryException e) {
-            settled = true;
+            held.markSettled();
             throw e;
         }
     }
@@ -206,7 +206,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public void onReturned() {
-        settled = true;
+        held.markSettled();
     }
 
     @Override
@@ -222,7 +222,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public boolean isHeld() {
-        if (settled || reportedLost || !delivery.isHeld()) {
+        if (isSettled() || reportedLost || !delivery.isHeld()) {
             reportedLost = true;
             return false;
         }
@@ -243,7 +243,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         ackAwaitsCommit = transactions.record(new ListenerTransactions.Effect() {
             @Override
             public void commit() {
-                if (!settled) {
+                if (!isSettled()) {
                     ack.run();
                 }
             }
@@ -312,7 +312,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private @Nullable String obstacleToAddedParts() {
         if (returned) {
             return "its listener has returned";
-        } else if (settled || ackAwaitsCommit) {
+        } else if (isSettled() || ackAwaitsCommit) {
             return "it is settled";
         }
         return step == Step.NONE ? null : "it was used in another step";
@@ -358,7 +358,9 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public void nack(Duration delay, String reason) {
+        boolean isLast = delivery instanceof WorkerDelivery own && own.isLastAttempt();
         settle(() -> delivery.nack(delay, reason));
+        deadLetter = isLast;
     }
 
     @Override
@@ -380,7 +382,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
             recordStep(result.status());
             return result;
         } catch (StaleDeliveryException e) {
-            settled = true;
+            held.markSettled();
             throw e;
         } catch (RuntimeException e) {
             recordFailedStep(e);
@@ -396,6 +398,12 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     @Override
     public void reject(String reason) {
         settle(() -> delivery.reject(reason));
+        deadLetter = true;
+    }
+
+    /** Whether the listener itself has made the element a dead letter. */
+    boolean isDeadLetter() {
+        return deadLetter;
     }
 
     @Override
@@ -406,7 +414,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     }
 
     private CompletableFuture<Void> startAck() {
-        settled = true;
+        held.markSettled();
         return delivery.ackAsync();
     }
 
@@ -417,7 +425,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public CompletableFuture<Void> releaseAsync() {
-        settled = true;
+        held.markSettled();
         return delivery.releaseAsync();
     }
 

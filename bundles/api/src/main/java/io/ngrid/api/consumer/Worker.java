@@ -194,6 +194,22 @@ record Worker<E>(
             return abort == ConsumerThread.Abort.NONE && failure == null;
         }
 
+        /** The error of the call's span, unless that is the listener's exception. */
+        @Nullable
+        String errorCode(List<? extends TrackingDelivery<?>> started) {
+            if (!hasReturned()) {
+                return abort.errorCode();
+            }
+            for (TrackingDelivery<?> tracking : started) {
+                if (tracking.isDeadLetter()) {
+                    return "dead_letter";
+                } else if (tracking.rollbackFailure() != null) {
+                    return IllegalStateException.class.getName(); // as if the listener had thrown it
+                }
+            }
+            return null;
+        }
+
         @Nullable
         Failure failureOf(TrackingDelivery<?> tracking) {
             Exception rollback = failure == null ? tracking.rollbackFailure() : null;
@@ -212,8 +228,9 @@ record Worker<E>(
         }
         ConsumerThread.Abort abort = thread.exit();
         started.forEach(tracking -> tracking.held().end());
-        span.end(abort.errorCode()); // after the timed call, so that a slow exporter cannot fail the attempt
-        return new Outcome(abort, failure);
+        Outcome outcome = new Outcome(abort, failure);
+        span.end(outcome.errorCode(started)); // after the timed call, so that a slow exporter cannot fail the attempt
+        return outcome;
     }
 
     /** Returns the elements that must be acknowledged, and settles the others. */

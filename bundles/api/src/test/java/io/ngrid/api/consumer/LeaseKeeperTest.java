@@ -6,6 +6,8 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OperationTimeoutException;
+import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,28 @@ class LeaseKeeperTest {
         receive(1, 4 * SECOND);
         assertThat(keeper.renew(6 * SECOND)).isEqualTo(4 * SECOND);
         assertThat(orders.log()).containsExactlyInAnyOrder("extend a", "extend b");
+    }
+
+    @Test
+    void aStaleRenewalIsLoggedOnlyIfTheLeaseHasExpired() throws Exception {
+        orders.offer("removed", "acknowledged", "expired");
+        long now = System.nanoTime();
+        List<HeldDelivery<String>> held = List.of(
+                receive(1, now - 10 * SECOND).get(0),
+                receive(1, now - 31 * SECOND).get(0),
+                receive(1, now - 31 * SECOND).get(0));
+        held.forEach(entry -> entry.begin(now));
+        held.forEach(entry -> orders.failNext(new StaleDeliveryException("stale")));
+        held.get(1).markSettled();
+
+        try (LogCapture log = LogCapture.start()) {
+            keeper.renew(now);
+            assertThat(log.linesWith("lease expired"))
+                    .singleElement()
+                    .asString()
+                    .contains(held.get(2).toString());
+        }
+        assertThat(keeper.all()).isEmpty();
     }
 
     @Test

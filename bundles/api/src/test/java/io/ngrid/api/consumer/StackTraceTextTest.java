@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StackTraceTextTest {
     /** Also checks what holds for every trace. */
@@ -54,6 +58,63 @@ class StackTraceTextTest {
         assertThat(text(at(new Error("outer", cause), frames("Outer", 500))))
                 .hasSizeGreaterThan(3_800)
                 .containsSubsequence("Outer0.", " omitted", "Outer499.", "the cause", "Inner0.", "Inner499.");
+    }
+
+    @Test
+    void theApplicationsFramesStayBetweenThoseOfLibrariesAndProxies() {
+        List<StackTraceElement> stack = new ArrayList<>();
+        for (String call : List.of("com.acme.db.Orders.save", "net.tools.Mapper.map", "com.acme.Billing.onElement")) {
+            IntStream.range(0, 100)
+                    .forEach(i -> stack.add(new StackTraceElement("org.library.C" + i, "run", "C.java", 1)));
+            int dot = call.lastIndexOf('.');
+            stack.add(new StackTraceElement(call.substring(0, dot), call.substring(dot + 1), "File.java", 7));
+        }
+        IntStream.range(0, 100).forEach(i -> stack.add(new StackTraceElement("org.proxy.P" + i, "run", "P.java", 1)));
+        Error thrown = new Error("outer", at(new IOException("the cause"), frames("org.driver.D", 500)));
+        thrown.setStackTrace(stack.toArray(StackTraceElement[]::new));
+
+        assertThat(text(thrown))
+                .containsSubsequence(
+                        "C0.run", " omitted", "Orders.save", " omitted", "Mapper.map", "Billing.onElement", "D0.run");
+    }
+
+    @Test
+    @SuppressWarnings({"serial", "OverrideThrowableToString"})
+    void anExceptionIsDescribedByItsToStringAndCountsItsSuppressedOnes() {
+        Exception thrown = at(
+                new Exception() {
+                    @Override
+                    public String toString() {
+                        return "ApiError{status=429}";
+                    }
+                },
+                "Client");
+        thrown.addSuppressed(new IOException("closing"));
+
+        assertThat(text(thrown))
+                .isEqualTo("ApiError{status=429}\n    at Client.run(File.java:7)\n    ... 1 suppressed");
+        assertThat(FailureReason.of(thrown).text("")).endsWith(": ApiError{status=429}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            https://ann:hunter2@host/a             | https://ann:***@host/a
+            redis://:hun@ter/2@host:6379 is down   | redis://:***@host:6379 is down
+            jdbc:postgresql://h/d?password=h2&a=b  | jdbc:postgresql://h/d?password=***&a=b
+            Server=h;Pwd={hun;ter};Encrypt=true    | Server=h;Pwd=***;Encrypt=true
+            host=h sslpassword = 'hun ter' port=1  | host=h sslpassword = *** port=1
+            jdbc:oracle:thin:ann/hunter2@//h:1/d   | jdbc:oracle:thin:ann/***@//h:1/d
+            http://host:8080/users/ann@example.com | http://host:8080/users/ann@example.com
+            the password of ann@host has expired   | the password of ann@host has expired
+            """)
+    void passwordsAreMasked(String message, String masked) {
+        Throwable thrown = at(new IllegalStateException(at(new IOException(message))));
+
+        assertThat(text(thrown))
+                .isEqualTo(
+                        "java.lang.IllegalStateException: java.io.IOException: %s\nCaused by: java.io.IOException: %s",
+                        masked, masked);
+        assertThat(FailureReason.of(thrown).text("")).isEqualTo("IOException: " + masked);
     }
 
     @Test

@@ -43,10 +43,12 @@ class TransactionPagesTest {
                 .isZero();
 
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, previous)) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {directory.toUri().toURL()}, previous)) {
             Thread.currentThread().setContextClassLoader(loader);
             Class<?> checkout = loader.loadClass("com.example.shop.Checkout");
-            try (ConfigurableApplicationContext context = DatabaseApplication.run("""
+            try (ConfigurableApplicationContext context =
+                    DatabaseApplication.run("""
                     ngrid.queue.shipments.codec=string
                     ngrid.queue.invoices.codec=string
                     ngrid.worker.shipper.queue=shipments
@@ -55,7 +57,8 @@ class TransactionPagesTest {
                 jdbc.execute("CREATE TABLE orders (id VARCHAR(9), shipped BOOLEAN)");
                 checkout.getMethod("place", String.class).invoke(context.getBean(checkout), "tea");
 
-                DistributedQueue<String> invoices = context.getBean(NGridNode.class).queue("invoices", Codecs.string());
+                DistributedQueue<String> invoices =
+                        context.getBean(NGridNode.class).queue("invoices", Codecs.string());
                 await().untilAsserted(() -> assertThat(invoices).containsExactly("tea"));
                 assertThat(jdbc.queryForList("SELECT id FROM orders WHERE shipped", String.class))
                         .containsExactly("tea");

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.BatchListener;
+import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DeliveryListener;
@@ -122,6 +124,41 @@ class ConsumersTest {
                 .extracting(SpanData::getParentSpanId)
                 .containsOnly(traced.span("send orders").getSpanId());
         assertThat(attempts.get(0).getEvents()).extracting(EventData::getName).containsExactly("exception");
+    }
+
+    @Test
+    void aRejectedElementIsAnError() {
+        orders.add("tea");
+        traced.grid.runUntilEmpty(orders, (DeliveryListener<String>) order -> order.reject("sold out"));
+
+        assertThat(error(traced.span("process orders"))).isEqualTo("dead_letter");
+    }
+
+    @Test
+    void anUndecodableElementIsAnErrorInItsTrace() throws Exception {
+        orders.add("tea");
+        Codec<String> broken = new Codec<>() {
+            @Override
+            public String name() {
+                return "string";
+            }
+
+            @Override
+            public byte[] encode(String element) {
+                return new byte[0];
+            }
+
+            @Override
+            public String decode(byte[] bytes) {
+                throw new CodecException("the class is missing");
+            }
+        };
+        assertThat(traced.grid.node().queue("orders", broken).receive(Duration.ZERO, MINUTE))
+                .isEmpty();
+
+        SpanData span = traced.span("process orders");
+        assertThat(error(span)).isEqualTo(CodecException.class.getName());
+        assertThat(span.getParentSpanId()).isEqualTo(traced.span("send orders").getSpanId());
     }
 
     @Test

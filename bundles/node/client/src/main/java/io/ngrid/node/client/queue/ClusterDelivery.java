@@ -299,10 +299,9 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     private void endAttempt(Duration delay, String reason, @Nullable StackTraceText trace) {
         handling.end(System.nanoTime(), true);
-        String shortReason = DeliveryAction.truncateReason(reason);
+        String shortReason = FailureReports.reason(reason);
         DeliveryAction.Failing nack = new DeliveryAction.Nack(id, DurationLimits.delay(delay), true, shortReason);
-        DeliveryAction.Failing report = trace == null ? nack : FailureReports.traced(client, nack, trace);
-        if (settled(FailureReports.send(client, report, timeoutNanos))) {
+        if (settled(FailureReports.send(client, nack, trace, timeoutNanos))) {
             logIfLastAttempt(shortReason);
         }
     }
@@ -342,7 +341,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     /** Like {@link #startReturn}, for any end of the delivery. */
     CompletableFuture<Boolean> startSettlement(Settlement settlement, long nanos, boolean withNext) {
-        String reason = DeliveryAction.truncateReason(settlement.reason());
+        String reason = FailureReports.reason(settlement.reason());
         DeliveryAction.Abandon.Cause cause = switch (settlement.kind()) {
             case INTERRUPT -> DeliveryAction.Abandon.Cause.INTERRUPTED;
             case LOSE -> DeliveryAction.Abandon.Cause.LOST;
@@ -405,7 +404,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public void reject(String reason) {
         handling.end(System.nanoTime(), true);
-        String shortReason = DeliveryAction.truncateReason(reason);
+        String shortReason = FailureReports.reason(reason);
         requireValid(settle(
                 ofWorker ? rejection(client, id, attempt, shortReason) : new DeliveryAction.Reject(id, shortReason)));
     }

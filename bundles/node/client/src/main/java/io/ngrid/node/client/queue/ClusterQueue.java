@@ -30,7 +30,6 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
-import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
@@ -469,7 +468,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public CompletableFuture<List<Delivery<E>>> nackAllAsync(
             Collection<? extends Delivery<E>> deliveries, Duration delay, String reason) {
         return new DeliveryBatch<>(deliveries, receiver, calls)
-                .giveBack(DurationLimits.delay(delay), true, DeliveryAction.truncateReason(reason));
+                .giveBack(DurationLimits.delay(delay), true, FailureReports.reason(reason));
     }
 
     /** See {@link io.ngrid.spi.gateway.GatewayNode#scan}. */

@@ -1,6 +1,8 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.StorageFullException;
+import io.ngrid.api.consumer.FailureReason;
+import io.ngrid.api.consumer.Passwords;
 import io.ngrid.api.consumer.StackTraceText;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
@@ -8,6 +10,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the failures that make a dead letter with their stack traces [Q32]. The leader refuses a trace for which its disk has no room. The failure
@@ -16,39 +19,53 @@ import java.util.concurrent.CompletionException;
 final class FailureReports {
     private FailureReports() {}
 
-    /** Adds the stack trace to a failure that is expected to make a dead letter, unless the cluster could not keep it. */
-    static DeliveryAction.Failing traced(GridClient client, DeliveryAction.Failing failure, StackTraceText trace) {
+    /** Prepares the reason that an application has given. */
+    static String reason(@Nullable String given) {
+        return DeliveryAction.truncateReason(given == null ? null : Passwords.mask(given));
+    }
+
+    /** Adds the stack trace to a failure, unless the cluster could not keep it. The reason then need not refer to a log. */
+    private static DeliveryAction.Failing traced(
+            GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace) {
         GridState state = client.state();
         QueueState queue = state == null ? null : state.queue(failure.delivery().queue());
-        if (queue == null || queue.deadLetters() == null) {
+        if (trace == null || queue == null || queue.deadLetters() == null) {
             return failure;
         }
         try {
-            return failure.withStackTrace(trace.text());
+            String reason = FailureReason.withoutNode(failure.reason());
+            return failure instanceof DeliveryAction.Nack nack
+                    ? new DeliveryAction.Nack(nack.delivery(), nack.delayNanos(), nack.counted(), reason, trace.text())
+                    : new DeliveryAction.Reject(failure.delivery(), reason, trace.text());
         } catch (OutOfMemoryError e) { // which may be the failure that is being reported
             return failure;
         }
     }
 
-    static GridClient.WriteResult send(GridClient client, DeliveryAction.Failing failure, long timeoutNanos) {
+    /** @param trace null unless the failure is expected to make a dead letter */
+    static GridClient.WriteResult send(
+            GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace, long timeoutNanos) {
+        DeliveryAction.Failing report = traced(client, failure, trace);
         try {
-            return ClusterCalls.write(client, failure, timeoutNanos);
+            return ClusterCalls.write(client, report, timeoutNanos);
         } catch (StorageFullException e) {
-            if (failure.stackTrace().isEmpty()) {
+            if (report.stackTrace().isEmpty()) {
                 throw e;
             }
-            return ClusterCalls.write(client, failure.withStackTrace(""), timeoutNanos);
+            return ClusterCalls.write(client, failure, timeoutNanos);
         }
     }
 
-    /** Does not wait. If the write fails, the element is redelivered when its lease expires. */
-    static void start(GridClient client, DeliveryAction.Failing failure, long timeoutNanos) {
-        var unused = ClusterCalls.writeInternal(client, failure, timeoutNanos, response -> response)
+    /** Like {@link #send}, but does not wait. If the write fails, the element is redelivered when its lease expires. */
+    static void start(
+            GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace, long timeoutNanos) {
+        DeliveryAction.Failing report = traced(client, failure, trace);
+        var unused = ClusterCalls.writeInternal(client, report, timeoutNanos, response -> response)
                 .whenComplete((response, error) -> {
                     Throwable cause = error instanceof CompletionException ? error.getCause() : error;
                     if (cause instanceof StorageFullException
-                            && !failure.stackTrace().isEmpty()) {
-                        start(client, failure.withStackTrace(""), timeoutNanos);
+                            && !report.stackTrace().isEmpty()) {
+                        start(client, failure, null, timeoutNanos);
                     }
                 });
     }

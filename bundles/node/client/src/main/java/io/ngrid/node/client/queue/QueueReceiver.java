@@ -283,7 +283,7 @@ final class QueueReceiver<E> {
                     throw new InterruptedException(
                             "interrupted while decoding; the elements are returned to queue " + queue);
                 }
-                if (settleUndecoded(id, AttemptCount.attempt(attempts), e) && key != null) {
+                if (settleUndecoded(id, AttemptCount.attempt(attempts), envelope, e) && key != null) {
                     returnedKeys.add(key);
                 }
             }
@@ -292,7 +292,7 @@ final class QueueReceiver<E> {
     }
 
     /** Returns true if the element goes back to the queue, and false if it is rejected. */
-    private boolean settleUndecoded(DeliveryRef id, int attempt, CodecException failure) {
+    private boolean settleUndecoded(DeliveryRef id, int attempt, Envelope envelope, CodecException failure) {
         if (hasCause(failure, OutOfMemoryError.class)) { // other code may have filled the heap
             nack(id, failure, "ran out of memory");
             return true;
@@ -303,8 +303,12 @@ final class QueueReceiver<E> {
             settle(new DeliveryAction.Nack(id, 0, false, ""));
             return true;
         }
-        settle(FailureReports.traced(
-                client, ClusterDelivery.rejection(client, id, attempt, reason), cause.stackTrace()));
+        FailureReports.start(
+                client,
+                ClusterDelivery.rejection(client, id, attempt, reason),
+                cause.stackTrace(),
+                calls.timeoutNanos());
+        ReceiveTrace.undecodable(queue, id.sequence(), attempt, envelope, failure);
         return false;
     }
 
@@ -357,7 +361,7 @@ final class QueueReceiver<E> {
     }
 
     private void settle(DeliveryAction.Failing action) {
-        FailureReports.start(client, action, calls.timeoutNanos());
+        FailureReports.start(client, action, null, calls.timeoutNanos());
     }
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */

@@ -1,5 +1,6 @@
 package io.ngrid.node.client.queue;
 
+import io.ngrid.api.CodecException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.consumer.TraceHook;
 import io.ngrid.api.consumer.Tracing;
@@ -27,6 +28,16 @@ final class ReceiveTrace {
     static ReceiveTrace start(String queue) {
         TraceHook hook = Tracing.hookForReceive();
         return hook == null ? NONE : new ReceiveTrace(hook.receive(queue));
+    }
+
+    /** Such an element reaches no listener, so its trace would otherwise end with a successful send. */
+    static void undecodable(String queue, long sequence, int attempt, Envelope envelope, CodecException failure) {
+        TraceHook hook = Tracing.hook();
+        if (hook != null) {
+            TraceHook.Span span = hook.process(queue, sequence, attempt, envelope.headers());
+            span.fail(failure);
+            span.end(null);
+        }
     }
 
     WriteResult polled(WriteResult response) {

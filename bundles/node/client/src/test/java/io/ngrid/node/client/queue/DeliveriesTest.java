@@ -236,8 +236,7 @@ class DeliveriesTest {
         assertThat(incompatibleConsumer().receive(NONE, LEASE)).isEmpty();
         assertThat(queue.deadLetters(0, 10))
                 .hasSize(3)
-                .allSatisfy(letter -> assertThat(letter.reason())
-                        .endsWith(": class is missing [cannot be decoded; stack trace on n1]"));
+                .allSatisfy(letter -> assertThat(letter.reason()).endsWith(": class is missing [cannot be decoded]"));
     }
 
     @Test

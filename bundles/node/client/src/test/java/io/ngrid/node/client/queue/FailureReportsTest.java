@@ -98,8 +98,7 @@ class FailureReportsTest {
                         "Caused by: java.io.IOException: the real cause\n")
                 .doesNotContain("Worker");
         assertThat(queue.deadLetters(0, 1).get(0).reason())
-                .isEqualTo(
-                        "IOException: the real cause; wrapped in IllegalStateException: no customer [stack trace on n1]");
+                .isEqualTo("IOException: the real cause; wrapped in IllegalStateException: no customer");
     }
 
     @Test
@@ -136,8 +135,23 @@ class FailureReportsTest {
         grid.fillDisk();
         consumeUntilDead(queue, QUICK, FailureReportsTest::fail);
         assertThat(sent()).containsExactly(true, false);
-        assertThat(queue.deadLetters(0, 1).get(0).reason()).contains("the real cause");
+        assertThat(queue.deadLetters(0, 1).get(0).reason())
+                .contains("the real cause")
+                .endsWith(" [stack trace on n1]");
         assertThat(trace()).isEmpty();
+    }
+
+    @Test
+    void aPasswordInAnApplicationsReasonIsMasked() throws Exception {
+        ClusterQueue<String> queue = queue(1, Codecs.string());
+        queue.offerAll(List.of("a", "b"));
+        var deliveries = queue.receive(2, Duration.ZERO, Duration.ofMinutes(1));
+        deliveries.get(0).reject("amqp://ann:hunter2@host");
+        deliveries.get(1).nack(Duration.ZERO, "amqp://ann:hunter2@host");
+
+        assertThat(queue.deadLetters(0, 2))
+                .hasSize(2)
+                .allMatch(letter -> letter.reason().equals("amqp://ann:***@host"));
     }
 
     @ParameterizedTest

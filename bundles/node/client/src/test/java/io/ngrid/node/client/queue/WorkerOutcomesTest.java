@@ -86,8 +86,7 @@ class WorkerOutcomesTest {
         }));
         await().untilAsserted(() -> assertThat(once.deadLetters(0, 1))
                 .extracting(DeadLetter::reason)
-                .containsExactly("IOException: the real cause; wrapped in IllegalStateException: no customer"
-                        + " [stack trace on n1]"));
+                .containsExactly("IOException: the real cause; wrapped in IllegalStateException: no customer"));
     }
 
     private AtomicResult atomically(AtomicPart... parts) {

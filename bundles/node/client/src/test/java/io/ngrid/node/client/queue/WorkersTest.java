@@ -178,8 +178,7 @@ class WorkersTest {
         awaitDone(List.of("1", "interrupted with 1 in flight", "3", "4", "5"));
         assertThat(queue.deadLetters(0, 10))
                 .singleElement()
-                .satisfies(letter -> assertThat(letter.reason())
-                        .isEqualTo("its listener exceeded handling.max [stack trace on n1]"));
+                .satisfies(letter -> assertThat(letter.reason()).isEqualTo("its listener exceeded handling.max"));
     }
 
     @Test
