@@ -13,7 +13,6 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.settings.DeliveryRate;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -236,9 +235,9 @@ final class WakeScheduler {
             pauseEndsNanos = nowNanos + PAUSE_NANOS + (tooLarge == null ? 0 : tooLarge.bytes() * PAUSE_NANOS_PER_BYTE);
         }
 
-        /** Whether only a change of the waiters or of the queue can lead to another wake. */
+        /** Whether only a change of the waiters, the wakes or the queue can lead to another wake. */
         boolean isIdle() {
-            return outstanding.isEmpty() && tooLarge == null && gathering == null;
+            return tooLarge == null && gathering == null;
         }
 
         int available(Member member) {
@@ -250,6 +249,9 @@ final class WakeScheduler {
     private final long lifetimeNanos;
     private final Map<Key, WaitList> queues = new LinkedHashMap<>();
     private final Map<Long, WaitList> listsByWake = new HashMap<>();
+
+    /** The wakes that have no proposal yet. All have one lifetime, so they are in the order of their expiry. */
+    private final Map<Long, Outstanding> expiring = new LinkedHashMap<>();
 
     /** The lists that the next {@link #dispatch} visits: those that have changed or are not idle [Q35]. */
     private final Set<WaitList> active = new LinkedHashSet<>();
@@ -318,6 +320,8 @@ final class WakeScheduler {
         if (list != null && wake != null) {
             wake.isStep = action instanceof CompositeAction.Atomically;
             list.proposed(number, list.key.room ? RoomDemand.of(state, action, list.key.queue()) : null);
+            expiring.remove(number);
+            active.add(list);
         }
     }
 
@@ -339,12 +343,18 @@ final class WakeScheduler {
         WaitList list = listsByWake.remove(number);
         if (list != null) {
             list.end(number);
+            expiring.remove(number);
+            active.add(list);
         }
     }
 
     void disconnected(Member member) {
         for (WaitList list : queues.values()) {
-            removeWakes(list, wake -> wake.member.equals(member));
+            list.outstanding.entrySet().stream()
+                    .filter(wake -> wake.getValue().member.equals(member))
+                    .map(Map.Entry::getKey)
+                    .toList()
+                    .forEach(this::complete);
             if (list.waiters.containsKey(member)) {
                 list.setWaiters(member, 0);
                 active.add(list);
@@ -356,8 +366,14 @@ final class WakeScheduler {
     void dispatch(GridState state, long nowNanos) {
         lastDispatchNanos = nowNanos;
         timers.removeDue(logTime, active::add);
+        while (!expiring.isEmpty()) {
+            Map.Entry<Long, Outstanding> oldest = expiring.entrySet().iterator().next();
+            if (oldest.getValue().expiresNanos - nowNanos > 0) {
+                break;
+            }
+            complete(oldest.getKey());
+        }
         for (WaitList list : List.copyOf(active)) {
-            removeWakes(list, wake -> wake.expiresNanos - nowNanos <= 0 && !wake.proposed);
             dispatch(list, state, nowNanos);
         }
     }
@@ -371,7 +387,7 @@ final class WakeScheduler {
         }
         if (list.isIdle()) {
             active.remove(list);
-            if (list.waiters.isEmpty()) {
+            if (list.waiters.isEmpty() && list.outstanding.isEmpty()) {
                 queues.remove(list.key);
                 timers.remove(list);
             }
@@ -433,7 +449,9 @@ final class WakeScheduler {
             Member member = entry.getKey();
             if (list.available(member) > 0 && eligible.test(member)) {
                 long number = ++lastNumber;
-                list.wake(number, new Outstanding(member, nowNanos + lifetimeNanos, logTime.getAsLong()));
+                Outstanding wake = new Outstanding(member, nowNanos + lifetimeNanos, logTime.getAsLong());
+                list.wake(number, wake);
+                expiring.put(number, wake);
                 listsByWake.put(number, list);
                 Integer count = entry.getValue();
                 list.waiters.remove(member); // round robin: move the node to the back
@@ -443,18 +461,5 @@ final class WakeScheduler {
             }
         }
         return false;
-    }
-
-    private void removeWakes(WaitList list, Predicate<Outstanding> condition) {
-        List<Long> matching = new ArrayList<>();
-        list.outstanding.forEach((number, wake) -> {
-            if (condition.test(wake)) {
-                matching.add(number);
-            }
-        });
-        matching.forEach(number -> {
-            list.end(number);
-            listsByWake.remove(number);
-        });
     }
 }

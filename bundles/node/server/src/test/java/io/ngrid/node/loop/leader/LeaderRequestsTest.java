@@ -27,6 +27,7 @@ import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.StorageException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -644,6 +645,32 @@ class LeaderRequestsTest {
         leader.commit();
         assertThat(leader.responses()).contains(new Response.Opened(session)).hasSize(4);
         assertThat(leader.admission.operations()).isZero();
+    }
+
+    /** [Q35] Each visit to the waiters of a queue with a rate reads the log time. */
+    @Test
+    void theCostOfAGrantDoesNotDependOnTheOtherQueuesThatAreDue() {
+        LeaderScript script = LeaderScript.ready();
+        DeliverySettings rated = DeliverySettings.UNSET.withOption("delivery.rate", "1/5s");
+        for (int i = 0; i < 50; i++) {
+            script.write(
+                    2 * i + 1,
+                    new CatalogAction.CreateQueue(
+                            QueueSettings.of("rated" + i, "string").with(rated)));
+            script.commit();
+            script.write(2 * i + 2, new QueueAction.Offer("rated" + i, List.of(new byte[1])));
+            script.commit();
+        }
+        var unused = script.responses();
+
+        List<Integer> costs = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            script.timeReadings = 0;
+            script.send(new Request.Interest("rated" + i, false, 1));
+            costs.add(script.timeReadings);
+        }
+        assertThat(script.responses()).hasSize(50).allMatch(Response.Wake.class::isInstance);
+        assertThat(costs).containsOnly(costs.get(0)).doesNotContain(0);
     }
 
     /** [S5] A node cannot have more calls in flight, whatever number of waiters it reports. */

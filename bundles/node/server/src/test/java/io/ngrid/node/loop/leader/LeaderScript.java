@@ -61,6 +61,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
     final LeaderRequests requests;
     long now = SECOND;
     long room = Long.MAX_VALUE;
+    int timeReadings;
     /** Whether the send buffer accepts responses immediately. */
     boolean drains = true;
 
@@ -231,6 +232,7 @@ public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Ou
 
     @Override
     public long time() {
+        timeReadings++;
         return log.get(log.size() - 1).time();
     }
 
