@@ -1,6 +1,5 @@
 package io.ngrid.outbox;
 
-import java.util.function.BooleanSupplier;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 

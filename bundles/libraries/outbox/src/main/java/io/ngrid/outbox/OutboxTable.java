@@ -179,8 +179,9 @@ final class OutboxTable {
                 if (result.getLong(7) != identity) {
                     return null;
                 } else if (result.getLong(8) > 0) {
-                    throw new SQLException("a query still shows the rows that the relay has deleted; give it a DataSource"
-                            + " that reads from the primary, and a user whose policies permit DELETE");
+                    throw new SQLException(
+                            "a query still shows the rows that the relay has deleted; give it a DataSource"
+                                    + " that reads from the primary, and a user whose policies permit DELETE");
                 } else if (bytes > MAX_BATCH_BYTES && !rows.isEmpty()) {
                     break;
                 }

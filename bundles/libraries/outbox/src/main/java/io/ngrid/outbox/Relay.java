@@ -1,6 +1,5 @@
 package io.ngrid.outbox;
 
-import java.util.concurrent.TimeUnit;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import org.jspecify.annotations.Nullable;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** A connection of the application's pool with the relay's settings. Not every pool resets them, so closing restores the earlier ones. */
 final class RelayConnection implements AutoCloseable {
@@ -47,7 +47,8 @@ final class RelayConnection implements AutoCloseable {
         if (!autoCommit) {
             connection.setAutoCommit(true);
         }
-        // A higher level is never lowered: behind a pooler such as PgBouncer, the change would reach the application's transactions.
+        // A higher level is never lowered: behind a pooler such as PgBouncer, the change would reach the application's
+        // transactions.
         readsUncommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
         if (readsUncommitted) {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);

@@ -1,6 +1,5 @@
 package io.ngrid.outbox;
 
-import java.util.function.BooleanSupplier;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
@@ -10,6 +9,7 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,12 +98,7 @@ final class RelayThread {
         OutboxTable.Totals current = totals;
         long age = current.rows() == 0 ? 0 : Math.max(0, System.currentTimeMillis() - current.oldestMillis());
         return new Outboxes.Status(
-                handover.knownIdentity(),
-                current.rows(),
-                age,
-                current.refused(),
-                blockedDestinations,
-                failing);
+                handover.knownIdentity(), current.rows(), age, current.refused(), blockedDestinations, failing);
     }
 
     private void run() {
@@ -250,7 +245,8 @@ final class RelayThread {
                     Printable.message(e.toString()),
                     isMissing ? ". Create them with a script in io/ngrid/outbox of ngrid-outbox.jar" : "");
         } else if (e instanceof NGridException) {
-            LOG.warn("the outbox cannot send to the cluster, and keeps its rows: {}", Printable.message(e.getMessage()));
+            LOG.warn(
+                    "the outbox cannot send to the cluster, and keeps its rows: {}", Printable.message(e.getMessage()));
         } else {
             LOG.error("the outbox has failed, and keeps trying", Printable.trace(e));
         }

@@ -53,9 +53,10 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
         if (named.isPresent() && wanted == named.get().kind()) {
             // Another queue with the requested type arguments is not the one that was meant.
             if (point.isRequired() && written(point).toClass() == wanted) {
-                throw new ConfigurationException(named.get().section() + " is a " + named.get().type()
-                        + ", so it cannot be injected as " + point.getResolvableType()
-                        + "; correct the type arguments, or its codec and classes");
+                throw new ConfigurationException(
+                        named.get().section() + " is a " + named.get().type()
+                                + ", so it cannot be injected as " + point.getResolvableType()
+                                + "; correct the type arguments, or its codec and classes");
             }
             return false;
         }

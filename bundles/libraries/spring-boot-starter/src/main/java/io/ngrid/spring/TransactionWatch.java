@@ -1,6 +1,5 @@
 package io.ngrid.spring;
 
-import org.springframework.util.ClassUtils;
 import io.ngrid.api.consumer.ListenerTransactions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Follows one Spring transaction for the workers and the outbox. Spring itself still reports a transaction as active during its after-commit

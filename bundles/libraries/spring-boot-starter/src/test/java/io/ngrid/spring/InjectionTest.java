@@ -114,7 +114,11 @@ class InjectionTest {
     void aParameterWithAWrongNameOrTypeGetsNoOtherQueue(Class<?> bean) {
         assertThatThrownBy(
                         () -> run(beans -> beans.registerBean(bean), TEST_NODE, SHOP, "ngrid.queue.names.codec=string"))
-                .hasRootCauseInstanceOf(NoSuchBeanDefinitionException.class);
+                .rootCause()
+                .hasMessageContaining(
+                        bean == Misspelt.class
+                                ? "expected single matching bean"
+                                : "Order>, so it cannot be injected as io.ngrid.api.DistributedQueue<java.lang.String>");
     }
 
     static class OwnBeans {

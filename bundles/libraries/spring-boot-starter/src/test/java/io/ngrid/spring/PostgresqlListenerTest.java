@@ -21,7 +21,8 @@ class PostgresqlListenerTest {
     @Test
     void aCommitThatPostgresqlTurnsIntoARollbackKeepsTheElement() throws Exception {
         try (DatabaseServer server = DatabaseServer.postgresql();
-                ConfigurableApplicationContext context = DatabaseApplication.run("""
+                ConfigurableApplicationContext context =
+                        DatabaseApplication.run("""
                         ngrid.queue.in.max.deliveries=1
                         spring.datasource.url=%s
                         """.formatted(server.createDatabase()))) {

@@ -1,26 +1,25 @@
 package io.ngrid.spring;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static io.ngrid.spring.Applications.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ngrid.api.consumer.Outboxes;
-import io.ngrid.api.DistributedTopic;
-import io.ngrid.api.QueueListener;
-import org.springframework.transaction.PlatformTransactionManager;
-import java.util.ArrayList;
-import java.util.List;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueListener;
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.metrics.Exposition;
 import io.ngrid.spring.DatabaseApplication.Sale;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -33,6 +32,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -116,8 +116,8 @@ class TransactionalOutboxTest {
         readOnly.setReadOnly(true);
         readOnly.executeWithoutResult(status -> assertRefused("needs an open transaction"));
 
-        transactions.executeWithoutResult(
-                status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+        transactions.executeWithoutResult(status ->
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public void afterCommit() {
                         assertRefused("needs an open transaction");
