@@ -86,7 +86,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
-    <camel.version>4.22.3</camel.version>
+    <camel.version>4.22.0</camel.version>
     <camel4.lts.version>4.18.0</camel4.lts.version>
     <guava.testlib.version>33.8.0-jre</guava.testlib.version>
     <archunit.version>1.5.1</archunit.version>
