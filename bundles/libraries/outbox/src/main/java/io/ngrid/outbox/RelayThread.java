@@ -118,7 +118,6 @@ final class RelayThread {
     }
 
     private void pass() throws SQLException {
-        var unused = isReady(); // an application that is stopping may no longer say so at the last pass
         updateTotals();
         if (woken.getAndSet(false) || next != Relay.Next.WHEN_NEEDED || pollFindsRows()) {
             requireQuorum();
@@ -215,7 +214,7 @@ final class RelayThread {
     /** Without this pass, the rows of the last requests could wait until the application starts again. */
     private void finish() {
         try {
-            if (!failing && node.canServe() && isReady() && table.hasRows()) {
+            if (loggedType == null && node.canServe() && isReady() && table.hasRows()) {
                 var unused = relay.sendOrdinary();
                 handover.deleteSent();
             }

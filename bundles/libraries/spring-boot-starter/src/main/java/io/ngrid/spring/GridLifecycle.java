@@ -43,6 +43,7 @@ final class GridLifecycle
     private volatile List<Jobs.Job> jobs = List.of();
     private volatile @Nullable Steps steps;
     private volatile boolean closing;
+    private volatile boolean declaredBeforeStop;
     private boolean ready; // guarded by lock
 
     GridLifecycle(NGridNode node, List<Declaration<?>> declarations, Jobs source, ApplicationContext context) {
@@ -132,6 +133,7 @@ final class GridLifecycle
         lock.lock();
         try {
             Steps current = steps;
+            declaredBeforeStop = hasDeclared();
             steps = null;
             if (current != null) {
                 current.close();
@@ -161,6 +163,12 @@ final class GridLifecycle
         if (isRunning()) {
             stop();
         }
+    }
+
+    /** Whether no declaration waits for the cluster. It stays true after a stop, so that the outbox sends its last rows. */
+    boolean hasDeclared() {
+        Steps current = steps;
+        return current == null ? declaredBeforeStop : current.waiting().isEmpty();
     }
 
     /** A refusal does not fail the check, because it affects all instances alike, and the rest of the application works. */

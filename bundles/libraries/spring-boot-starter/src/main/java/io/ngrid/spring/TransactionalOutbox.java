@@ -148,7 +148,7 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
         GridLifecycle grid = context == null
                 ? null
                 : context.getBeanProvider(GridLifecycle.class).getIfAvailable();
-        declared = () -> grid == null || grid.check().ok();
+        declared = () -> grid == null || grid.hasDeclared();
         if (closed) {
             outbox = Outbox.start(node, dataSource, declared);
             closed = false;

@@ -187,7 +187,7 @@ class TransactionalOutboxTest {
                 ngrid.worker.audit.enabled=false
                 """, Audit.class, EarlyPublisher.class);
 
-        awaitEmptyTable();
+        context.stop(); // at once, like a command-line application
         assertThat(context.getBean(NGridNode.class).queue("news.audit", Codecs.string()))
                 .containsExactly("early");
     }
