@@ -2,6 +2,7 @@ package io.ngrid.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecFactory;
@@ -61,6 +62,7 @@ enum CallbackKind {
     NODE_LISTENER(NGridListener.class, RunsOn.DEDICATED_THREAD),
     WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
     DELIVERY_WORKER(DeliveryListener.class, RunsOn.DEDICATED_THREAD),
+    BATCH_WORKER(BatchListener.class, RunsOn.DEDICATED_THREAD),
     LOCK_LOSS(Runnable.class, RunsOn.DEDICATED_THREAD),
     ENTRY_LOSS(Runnable.class, RunsOn.SHARED_THREAD),
     MISSED_ELEMENTS(Runnable.class, RunsOn.DEDICATED_THREAD),
@@ -195,6 +197,9 @@ enum CallbackKind {
             case DELIVERY_WORKER ->
                 new Installed(offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, (DeliveryListener<String>)
                         delivery -> code.run()));
+            case BATCH_WORKER ->
+                new Installed(
+                        offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, (BatchListener<String>) batch -> code.run()));
             case LOCK_LOSS -> lockLoss((ListenerHost) grid.node(), name, code);
             case ENTRY_LOSS -> entryLoss(map, code);
             case MISSED_ELEMENTS -> missedElements(grid.node().temporaryQueue(Codecs.string()), code);

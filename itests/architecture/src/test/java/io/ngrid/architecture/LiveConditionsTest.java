@@ -25,6 +25,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.Schedule;
 import io.ngrid.api.SingletonRegistration;
 import io.ngrid.metrics.Scrape;
+import io.ngrid.outbox.Outbox;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
@@ -36,10 +37,12 @@ import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -52,6 +55,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -395,7 +399,12 @@ class LiveConditionsTest {
         });
         leader.awaitFinding("queue-memory", "q");
 
-        try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        DataSource unreachable = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    throw new SQLException("the database is down");
+                });
+        try (Outbox unused = Outbox.start(node, unreachable);
+                ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 AmqpServer server = AmqpServers.start(
                         node,
                         AmqpConfig.builder()

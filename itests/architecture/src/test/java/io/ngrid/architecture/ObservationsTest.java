@@ -37,7 +37,8 @@ class ObservationsTest {
 
     /** Histograms appear under the name of their family. */
     static Set<String> documentedMetrics() {
-        Set<String> metrics = names("\\b(ngrid_\\w+?)(?:_bucket)?\\b", manual());
+        String withoutTables = manual().replaceAll("\\bngrid_outbox(_id)?\\b", "");
+        Set<String> metrics = names("\\b(ngrid_\\w+?)(?:_bucket)?\\b", withoutTables);
         assertThat(metrics).contains("ngrid_node_running");
         return metrics;
     }

@@ -137,6 +137,7 @@ class EndpointTest {
         try (var shop = start(ALL, lines)) {
             assertThat(shop.get("queue/settings?queue=orders").status()).isEqualTo(read);
             assertThat(shop.post("queue/pause", ORDERS).status()).isEqualTo(change);
+            assertThat(shop.post("search/start", ORDERS).status()).isEqualTo(change == 200 ? 403 : change);
         }
     }
 
@@ -164,7 +165,7 @@ class EndpointTest {
                     .contains(Stream.of("element-retry", "queue-redrive", "queue-set")
                             .map(action -> "\"user\":\"(unauthenticated)\",\"channel\":\"HTTP\",\"action\":\"" + action)
                             .toList()));
-            assertThat(shop.post("search/start", ORDERS).status()).isEqualTo(403);
+            assertThat(shop.get("elements?queue=orders&state=ready").body()).contains("secret");
             assertThat(shop.statusOf(shop.server() + "/actuator/ngrid")).isEqualTo(404);
             assertThat(shop.statusOf(shop.server() + "/webjars/uplot/1.6.30/dist/uPlot.min.css"))
                     .isEqualTo(404);

@@ -205,7 +205,7 @@ class SearchTest {
             await().atMost(Timeouts.HANG).until(() -> queue.deadLetters(0, 10).size() == 2);
         }
 
-        assertThat(queue.deadLetters(0, 10)).allMatch(letter -> letter.reason().endsWith("]"));
+        assertThat(queue.deadLetters(0, 10).get(1).reason()).endsWith(" [cannot be decoded]");
         assertThat(searches.causes(search(all("notes")).id()))
                 .map(Cause::cause)
                 .hasSize(2)
