@@ -106,7 +106,7 @@ public final class ListenerTransactions {
         }
 
         /**
-         * Marks the present state.
+         * Creates a savepoint.
          *
          * @return the argument for {@link #rollBackTo}
          */
@@ -128,7 +128,7 @@ public final class ListenerTransactions {
         /**
          * Ends the transaction.
          *
-         * @param committed false also if its outcome is unknown
+         * @param committed false after a rollback, or if the outcome is unknown
          */
         public void end(boolean committed) {
             boolean outermost;

@@ -28,7 +28,7 @@ final class RelayThread {
     /** Every start and election has a short time without a quorum. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Counting a large backlog takes at most one part in so many of the time. */
+    /** The interval between two counts is at least this multiple of their duration, because a large backlog makes them slow. */
     private static final int TOTALS_INTERVAL_FACTOR = 20;
 
     private final NGridNode node;

@@ -62,7 +62,7 @@ final class TransactionWatch implements TransactionSynchronization {
         return watch;
     }
 
-    /** False also for a method that has joined a completed transaction from one of its callbacks, which Spring reports as active. */
+    /** False if the manager is no bean, or if a method has joined a completed transaction from one of its callbacks, which Spring reports as active. */
     boolean isSeenFromStart() {
         return seenFromStart;
     }

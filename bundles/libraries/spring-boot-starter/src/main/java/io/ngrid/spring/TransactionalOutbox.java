@@ -174,7 +174,7 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
         return 0;
     }
 
-    /** Stops the relay also if the context has failed to start. */
+    /** Stops the relay, even if the context has failed to start. */
     @Override
     public void close() {
         if (!closed) {
