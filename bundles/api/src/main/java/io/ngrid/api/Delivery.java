@@ -112,7 +112,8 @@ public interface Delivery<E> {
     }
 
     /**
-     * Returns the unprocessed element to the queue for redelivery after a delay. This does not count as an attempt.
+     * Returns the unprocessed element to the queue for redelivery after a delay. This does not count as an attempt. A queue with
+     * {@code order = fair} delivers no other element with the same ordering key during the delay.
      *
      * @param delay the time from now until the element becomes available; at most {@link #MAX_DELAY}
      */

@@ -59,6 +59,9 @@ public record DeliverySettings(
     public static final DeliverySettings UNSET =
             new DeliverySettings(null, null, null, null, null, null, null, null, null, null, null, null, Map.of());
 
+    /** The option that is the same setting as {@link #strict}, and has further values. */
+    private static final String ORDER = "order";
+
     private static final Duration MIN_TTL = Duration.ofSeconds(1);
     private static final Duration MAX_TTL = Duration.ofDays(3_660);
 
@@ -113,12 +116,15 @@ public record DeliverySettings(
      */
     public DeliverySettings orElse(DeliverySettings others) {
         Map<String, String> merged = new TreeMap<>(others.options);
+        if (strict != null) {
+            merged.remove(ORDER);
+        }
         merged.putAll(options);
         return new DeliverySettings(
                 maxDeliveries == null ? others.maxDeliveries : maxDeliveries,
                 elementTtl == null ? others.elementTtl : elementTtl,
                 capacityBytes == null ? others.capacityBytes : capacityBytes,
-                strict == null ? others.strict : strict,
+                strict == null && !options.containsKey(ORDER) ? others.strict : strict,
                 deadLetters == null ? others.deadLetters : deadLetters,
                 dedupWindow == null ? others.dedupWindow : dedupWindow,
                 topic == null ? others.topic : topic,
@@ -159,13 +165,14 @@ public record DeliverySettings(
     }
 
     /**
-     * Returns a copy of these settings with strict ordering enabled or disabled.
+     * Returns a copy of these settings with strict ordering enabled or disabled. This replaces the {@linkplain #withOption option}
+     * {@code order}.
      *
      * @param value whether the elements of one receive must be settled before further elements are delivered, or
      *     {@code null} for unset
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
-        return copy(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
+        return withOption(ORDER, null).copy(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
     }
 
     /**
@@ -250,6 +257,7 @@ public record DeliverySettings(
     /**
      * Returns a copy with a setting that has no method of its own, as in {@code withOption("dead.letters.max", "1000")}. An unknown key
      * or an invalid value causes a {@link ConfigurationException} when a queue is opened, created or changed with these settings.
+     * {@code withOption("order", "fair")} makes the ordering keys take turns, and replaces {@link #strict}.
      *
      * @param key the key in a queue's configuration file
      * @param value the value in the syntax of that file, or null to leave it unset
@@ -266,7 +274,7 @@ public record DeliverySettings(
                 maxDeliveries,
                 elementTtl,
                 capacityBytes,
-                strict,
+                key.equals(ORDER) ? null : strict,
                 deadLetters,
                 dedupWindow,
                 topic,

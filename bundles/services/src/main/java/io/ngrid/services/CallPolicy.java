@@ -136,7 +136,7 @@ enum CallPolicy {
                 sequence() attempt() id() isHeld() acking() withoutContent() reportHolder(String,boolean)
                 ack() ackAsync() ackWith(AtomicPart[]) addToAck(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
-        RETRY.assign(WorkerDelivery.class, "fail(Duration,String,StackTraceText)");
+        RETRY.assign(WorkerDelivery.class, "fail(Duration,String,StackTraceText) backOff(Duration)");
     }
 
     /** Returns the policy of a method. A method added by a later JDK gets {@link #NO_RETRY}, which is always safe. */

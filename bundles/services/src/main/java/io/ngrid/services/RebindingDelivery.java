@@ -276,6 +276,15 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
+    public void backOff(Duration delay) {
+        if (received instanceof WorkerDelivery) {
+            proxy(WorkerDelivery.class).backOff(delay);
+        } else {
+            release(delay);
+        }
+    }
+
+    @Override
     public AtomicResult ackWith(AtomicPart... others) {
         return proxy().ackWith(others);
     }

@@ -41,6 +41,12 @@ public final class FeatureLevel {
     /** Deleting a queue also deletes the dead letters of its dead-letter queue from below level 4, and any that remain can be deleted. */
     public static final int ORPHANED_DEAD_LETTERS = 15;
 
+    /** A queue can let its ordering keys take turns, and limit each of them. */
+    public static final int FAIR_QUEUES = 15;
+
+    /** A rate makes up for grants that are late by more than its tolerance. */
+    public static final int LATE_GRANTS = 15;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 15;
 

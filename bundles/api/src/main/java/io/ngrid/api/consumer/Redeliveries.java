@@ -83,7 +83,14 @@ record Redeliveries<E>(
 
     private void release(TrackingDelivery<E> tracking, int count) {
         Duration pause = RetryDelays.afterReturn(count, ThreadLocalRandom.current());
-        returnToQueue(tracking, () -> tracking.delegate().release(pause)); // a no-op if a step was applied after all
+        // The call has no effect if a step was applied after all.
+        returnToQueue(tracking, () -> {
+            if (tracking.delegate() instanceof WorkerDelivery own) {
+                own.backOff(pause);
+            } else {
+                tracking.delegate().release(pause);
+            }
+        });
     }
 
     private Duration pause(HeldDelivery<?> held) {

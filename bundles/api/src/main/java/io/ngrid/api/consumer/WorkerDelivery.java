@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What NGrid's own deliveries offer to a worker, in addition to {@link Delivery}. Only {@link PendingAck} and {@link #fail} wait for the cluster. */
+/** What NGrid's own deliveries offer to a worker, in addition to {@link Delivery}. Only {@link PendingAck}, {@link #fail} and {@link #backOff} wait for the cluster. */
 public interface WorkerDelivery {
     /** An acknowledgement in flight. */
     @FunctionalInterface
@@ -68,6 +68,16 @@ public interface WorkerDelivery {
      */
     default void fail(Duration delay, String reason, StackTraceText trace) {
         ((Delivery<?>) this).nack(delay, reason);
+    }
+
+    /**
+     * Like {@link Delivery#release(Duration)}, but never holds back the other elements of the ordering key.
+     *
+     * @param delay the time until the element becomes available
+     * @since 1.12
+     */
+    default void backOff(Duration delay) {
+        ((Delivery<?>) this).release(delay);
     }
 
     /**

@@ -24,6 +24,7 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.held.HeldEntries;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import java.time.Duration;
@@ -201,8 +202,8 @@ final class Incarnation {
         for (String name : internals.workers().queues()) {
             QueueState queue = before.queue(name);
             if (queue != null
-                    && DeliveryLimits.receivable(queue, before.time()) > 0
-                    && (DeliveryLimits.rate(queue) != null || expiresBy(queue, before.time() + left))) {
+                    && DeliveryLimits.receivable(queue, before.time(), 1) > 0
+                    && (DeliveryLimits.rate(queue) != null || Settings.KEY_RATE.isSet(queue.settings().deliveries()) || expiresBy(queue, before.time() + left))) {
                 receipts.put(name, queue.totals().receipts());
             }
         }
@@ -233,7 +234,7 @@ final class Incarnation {
         for (String name : internals.workers().queues()) {
             QueueState queue = state.queue(name);
             if (queue != null && queue.available() > 0) {
-                long nanos = DeliveryLimits.nextGrant(queue, state.time()) - state.time();
+                long nanos = DeliveryLimits.nextDelivery(queue, state.time()) - state.time();
                 earliest = nanos > 0 ? Math.min(earliest, nanos) : earliest;
             }
         }
@@ -259,7 +260,7 @@ final class Incarnation {
                 return false;
             }
         }
-        return DeliveryLimits.receivable(queue, state.time()) == 0;
+        return DeliveryLimits.receivable(queue, state.time(), 1) == 0;
     }
 
     /** The renewals that the AMQP server would send for the messages of its clients during a step. */

@@ -179,9 +179,15 @@ final class ListenerRun<E> {
     /** The log time until a deadline or the queue's rate may allow another delivery; negative if time does not help. */
     private static long nanosToNextDelivery(GridState state, QueueState queue) {
         if (queue.available() > 0 && DeliveryLimits.inFlightRoom(queue) > 0) {
-            long nanos = DeliveryLimits.nextGrant(queue, state.time()) - state.time();
-            return nanos > 0 ? nanos : -1;
+            long nanos = DeliveryLimits.nextDelivery(queue, state.time()) - state.time();
+            // While one key of a fair queue waits, the delay of another may end.
+            long deadline = queue.isFair() ? nanosToDeadline(state, queue) : -1;
+            return nanos <= 0 ? -1 : deadline < 0 ? nanos : Math.min(nanos, deadline);
         }
+        return nanosToDeadline(state, queue);
+    }
+
+    private static long nanosToDeadline(GridState state, QueueState queue) {
         return queue.deadline() == DeliveryRecord.NO_DEADLINE
                 ? -1
                 : Math.max(0, Math.max(queue.deadline(), state.nextDeadline()) - state.time());

@@ -40,7 +40,7 @@ abstract class SubscriptionSettingsCommand extends SettingsCommand {
     @Option(name = "--order", description = "Delivery order while an element is in flight: normal or strict")
     @Completion(
             value = StringsCompleter.class,
-            values = {"normal", "strict"})
+            values = {"normal", "strict", "fair"})
     private @Nullable String order;
 
     @Option(name = "--filter", description = FILTER_HELP)

@@ -41,6 +41,7 @@ public record Policy(String pattern, QueueSettings values) {
             values = value == null ? values : setting.with(values, value);
         }
         file.refuseOtherKeys();
+        Settings.QUEUE.checkRequired(file, values);
         if (pattern == null) {
             throw file.refused("pattern", "", Settings.PATTERN.allowed());
         }

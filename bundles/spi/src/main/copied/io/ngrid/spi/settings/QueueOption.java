@@ -12,16 +12,24 @@ import org.jspecify.annotations.Nullable;
 public final class QueueOption<T> {
     private final Setting<QueueSettings, T> setting;
 
+    /** Creates an option that {@code none} removes. */
     QueueOption(String key, Class<T> type, Value<T> parser) {
-        setting = new Setting<QueueSettings, T>(
+        setting = declare(key, type, parser).orNone();
+    }
+
+    QueueOption(String key, Class<T> type, Value<T> parser, T defaultValue) {
+        setting = declare(key, type, parser).byDefault(defaultValue);
+    }
+
+    private Setting<QueueSettings, T> declare(String key, Class<T> type, Value<T> parser) {
+        return new Setting<QueueSettings, T>(
                         key,
                         Setting.Role.OPTIONAL,
                         type,
                         parser,
                         queue -> get(queue.deliveries()),
                         (queue, value) -> queue.with(with(queue.deliveries(), value)))
-                .byKey()
-                .orNone();
+                .byKey();
     }
 
     /** Its entry in {@link Settings#QUEUE}. */

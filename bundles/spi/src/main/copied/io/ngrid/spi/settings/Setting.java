@@ -54,7 +54,10 @@ public final class Setting<S, T> {
     private boolean hasOption;
     private boolean byKey;
     private @Nullable String required;
+    private @Nullable String requiredValue;
     private int level;
+    private @Nullable T laterValue;
+    private int laterLevel;
     private int flag;
 
     Setting(
@@ -115,7 +118,7 @@ public final class Setting<S, T> {
         return this;
     }
 
-    /** Marks the setting of a {@link QueueOption}. */
+    /** Marks a setting that applications can set as an option, like a {@link QueueOption}. */
     Setting<S, T> byKey() {
         byKey = true;
         return this;
@@ -131,6 +134,17 @@ public final class Setting<S, T> {
         return this;
     }
 
+    /** The same for one value of another setting. */
+    Setting<S, T> requiring(String otherKey, String value) {
+        requiredValue = value;
+        return requiring(otherKey);
+    }
+
+    @Nullable
+    String requiredValue() {
+        return requiredValue;
+    }
+
     @Nullable
     String required() {
         return required;
@@ -138,6 +152,13 @@ public final class Setting<S, T> {
 
     Setting<S, T> fromLevel(int featureLevel) {
         level = featureLevel;
+        return this;
+    }
+
+    /** Names a value that is newer than the setting. */
+    Setting<S, T> valueFromLevel(T value, int featureLevel) {
+        laterValue = value;
+        laterLevel = featureLevel;
         return this;
     }
 
@@ -194,6 +215,12 @@ public final class Setting<S, T> {
     /** The feature level from which the cluster can store a value [U1]. */
     public int level() {
         return level;
+    }
+
+    /** The feature level from which the cluster can store the value in the given settings; 0 if it is unset. */
+    public int level(S settings) {
+        T value = get(settings);
+        return value == null ? 0 : value.equals(laterValue) ? laterLevel : level;
     }
 
     /** The bit that marks a value as present in the binary encoding, or 0 if it has a fixed position there. */

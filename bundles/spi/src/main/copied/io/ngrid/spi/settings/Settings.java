@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,10 @@ public final class Settings {
 
     private static final Value<Duration> DEDUP_WINDOW = Value.duration("1s", "366d");
     private static final Value<Duration> REDELIVERY_DELAY = Value.duration("0", "1d");
+
+    private static final String ORDER = "order";
+    private static final String FAIR = Value.word(DeliveryOrder.FAIR);
+    private static final Value<DeliveryOrder> ORDERS = Value.oneOf(DeliveryOrder.class);
 
     /** The addresses to which a policy applies. */
     public static final Value<String> PATTERN = Value.text(
@@ -57,6 +62,14 @@ public final class Settings {
     /** The rate at which a queue may deliver elements [Q56]. */
     public static final QueueOption<DeliveryRate> DELIVERY_RATE =
             new QueueOption<>("delivery.rate", DeliveryRate.class, DeliveryRate.VALUE);
+
+    /** The number of elements that each ordering key of a fair queue may have in flight [Q59]. It has no value for "no limit", because unset means 1. */
+    public static final QueueOption<Long> KEY_IN_FLIGHT_MAX =
+            new QueueOption<>("key.in.flight.max", Long.class, Value.number(1, Long.MAX_VALUE), 1L);
+
+    /** The rate at which each ordering key of a fair queue may be delivered [Q59]. */
+    public static final QueueOption<DeliveryRate> KEY_RATE =
+            new QueueOption<>("key.rate", DeliveryRate.class, DeliveryRate.VALUE);
 
     /** The settings of a queue. */
     public static final SettingsTable<QueueSettings> QUEUE = new SettingsTable<>(
@@ -156,21 +169,15 @@ public final class Settings {
                             .withOption()
                             .fromLevel(8)
                             .storedAtBit(1),
-                    delivery(
-                                    "order",
-                                    Boolean.class,
-                                    Value.oneOf("normal", "strict").map("strict"::equals),
-                                    DeliverySettings::strict,
-                                    DeliverySettings::withStrict)
+                    delivery(ORDER, DeliveryOrder.class, ORDERS, Settings::order, Settings::withOrder)
                             .described(
-                                    "With strict, the elements of one receive must be settled before more are delivered.")
-                            .byDefault(false)
-                            .formatted(strict -> strict ? "strict" : "normal")
-                            .offering("normal", "strict")
-                            .exportedAs("strict")
-                            .labelled("strict order")
+                                    "With strict, the elements of one receive must be settled before more are delivered. With fair, ordering keys take turns.")
+                            .byDefault(DeliveryOrder.NORMAL)
+                            .offering("normal", "strict", "fair")
+                            .byKey()
                             .withOption()
-                            .fromLevel(4),
+                            .fromLevel(4)
+                            .valueFromLevel(DeliveryOrder.FAIR, 15),
                     delivery("topic", String.class, name("topic"), DeliverySettings::topic, DeliverySettings::withTopic)
                             .described("Name of the topic that this queue subscribes to.")
                             .withOption()
@@ -246,7 +253,21 @@ public final class Settings {
                             .described(
                                     "Maximum number of deliveries per period in the whole cluster, such as 100/1m; none for no limit.")
                             .fromLevel(14)
-                            .storedAtBit(11)));
+                            .storedAtBit(11),
+                    KEY_IN_FLIGHT_MAX
+                            .setting()
+                            .described(
+                                    "With order = fair, the maximum number of elements of one ordering key in flight. Only 1 keeps each key's order.")
+                            .requiring(ORDER, FAIR)
+                            .fromLevel(15)
+                            .storedAtBit(12),
+                    KEY_RATE
+                            .setting()
+                            .described(
+                                    "With order = fair, the maximum number of deliveries per period for each ordering key, such as 10/1s; none for no limit.")
+                            .requiring(ORDER, FAIR)
+                            .fromLevel(15)
+                            .storedAtBit(13)));
 
     /** The settings of a topic. They are stored as those of a queue; see {@link Topics}. */
     public static final SettingsTable<TopicSettings> TOPIC = new SettingsTable<>(
@@ -307,9 +328,40 @@ public final class Settings {
 
     private Settings() {}
 
-    /** Whether a queue has {@link #IN_FLIGHT_MAX} or {@link #DELIVERY_RATE}. */
+    /** Returns the value of {@code order}, or null if it is unset. {@link DeliverySettings} holds {@code fair} among its options. */
+    public static @Nullable DeliveryOrder order(DeliverySettings settings) {
+        String text = settings.options().get(ORDER);
+        Boolean strict = settings.strict();
+        if (text != null) {
+            return (DeliveryOrder) QUEUE.get(ORDER).parse(text);
+        }
+        return strict == null ? null : strict ? DeliveryOrder.STRICT : DeliveryOrder.NORMAL;
+    }
+
+    /** Returns a copy of the settings with another value of {@code order}, or without one. */
+    public static DeliverySettings withOrder(DeliverySettings settings, @Nullable DeliveryOrder order) {
+        return order == DeliveryOrder.FAIR
+                ? settings.withOption(ORDER, FAIR)
+                : settings.withStrict(order == null ? null : (Boolean) (order == DeliveryOrder.STRICT));
+    }
+
+    /** Whether a queue has {@code order = fair}. */
+    public static boolean isFair(DeliverySettings settings) {
+        return order(settings) == DeliveryOrder.FAIR;
+    }
+
+    /** Returns the key of a limit per ordering key that would have no effect because the queue is not fair, or null. */
+    public static @Nullable String keyLimitWithoutFairOrder(QueueSettings queue) {
+        return Stream.of(KEY_RATE.setting(), KEY_IN_FLIGHT_MAX.setting())
+                .filter(setting -> QUEUE.lacksRequired(setting, queue))
+                .map(Setting::key)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether a queue has {@link #IN_FLIGHT_MAX}, {@link #DELIVERY_RATE} or {@link #KEY_RATE}. */
     public static boolean limitsDeliveries(DeliverySettings settings) {
-        return IN_FLIGHT_MAX.isSet(settings) || DELIVERY_RATE.isSet(settings);
+        return IN_FLIGHT_MAX.isSet(settings) || DELIVERY_RATE.isSet(settings) || KEY_RATE.isSet(settings);
     }
 
     /**

@@ -108,15 +108,14 @@ public final class SettingsTable<S> {
                 .toList();
     }
 
-    private Setting<S, ?> get(String key) {
+    Setting<S, ?> get(String key) {
         return all.stream().filter(each -> each.key().equals(key)).findAny().orElseThrow();
     }
 
     /** The feature level from which the cluster can store these settings [U1]. */
     public int level(S settings) {
         return optional.stream()
-                .filter(setting -> setting.get(settings) != null)
-                .mapToInt(Setting::level)
+                .mapToInt(setting -> setting.level(settings))
                 .max()
                 .orElse(0);
     }
@@ -159,18 +158,32 @@ public final class SettingsTable<S> {
             checkClasses(file, keys, settings);
         }
         file.refuseOtherKeys();
-        for (Setting<S, ?> setting : optional) {
-            String required = setting.required();
-            if (required != null
-                    && get(required).get(settings) == null
-                    && !setting.text(settings).equals(setting.text(defaults(kind)))) {
-                throw file.refused(setting.key(), setting.text(settings), "only together with " + required);
-            }
-        }
+        checkRequired(file, settings);
         if (declared == null) {
             throw file.refused("name", "", names.allowed());
         }
         return settings;
+    }
+
+    /** Refuses a file with a setting that has no effect without another one. */
+    public void checkRequired(ConfigFile file, S settings) {
+        for (Setting<S, ?> setting : optional) {
+            if (lacksRequired(setting, settings)) {
+                String value = setting.requiredValue() == null ? "" : " = " + setting.requiredValue();
+                throw file.refused(
+                        setting.key(), setting.text(settings), "only together with " + setting.required() + value);
+            }
+        }
+    }
+
+    boolean lacksRequired(Setting<S, ?> setting, S settings) {
+        String required = setting.required();
+        if (required == null || setting.text(settings).equals(setting.text(defaults(kind)))) {
+            return false;
+        }
+        return setting.requiredValue() == null
+                ? get(required).get(settings) == null
+                : !get(required).text(settings).equals(setting.requiredValue());
     }
 
     private void checkClasses(ConfigFile file, CodecKeys<S> keys, S settings) {

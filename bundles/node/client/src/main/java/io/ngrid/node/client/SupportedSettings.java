@@ -29,7 +29,7 @@ final class SupportedSettings {
         S supported = requested;
         StringJoiner ignored = new StringJoiner(" ", table.kind() + "=" + table.name(requested) + " ", "");
         for (Setting<S, ?> setting : table.optional()) {
-            if (setting.level() > client.level() && setting.get(requested) != null) {
+            if (setting.level(requested) > client.level()) {
                 ignored.add(setting.key() + "=" + setting.text(requested));
                 supported = setting.with(supported, null);
             }

@@ -90,7 +90,8 @@ public final class ActionCodec {
         DECLARE_QUEUE(92, FeatureLevel.DECLARATIONS, ALONE),
         DECLARE_MAP(93, FeatureLevel.DECLARATIONS, ALONE),
         RETURN_REST(94, FeatureLevel.KEPT_PLACES, ALONE),
-        RESTORE_DECLARATIONS(95, FeatureLevel.DECLARATIONS, ALONE);
+        RESTORE_DECLARATIONS(95, FeatureLevel.DECLARATIONS, ALONE),
+        RELEASE(96, FeatureLevel.FAIR_QUEUES, BATCHABLE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -183,6 +184,7 @@ public final class ActionCodec {
             case NACK -> new DeliveryAction.Nack(delivery(in), in.varint(), in.bool(), in.string());
             case EXTEND -> new DeliveryAction.Extend(delivery(in), in.varint());
             case REJECT -> new DeliveryAction.Reject(delivery(in), in.string());
+            case RELEASE -> new DeliveryAction.Release(delivery(in), in.varint());
             case NACK_WITH_TRACE ->
                 ((DeliveryAction.Nack) read(Opcode.NACK, in)).withStackTrace(FailureText.readStackTrace(in));
             case REJECT_WITH_TRACE ->

@@ -274,6 +274,35 @@ public sealed interface DeliveryAction extends Action {
         }
     }
 
+    /**
+     * An application's release with a delay. Like a {@link Nack} that does not count, but also holds the element's ordering key back in a fair
+     * queue [Q59].
+     *
+     * @param delayNanos from 1 to {@link #MAX_DELAY_NANOS}
+     */
+    record Release(DeliveryRef delivery, long delayNanos) implements Settling {
+        @Override
+        public Opcode opcode() {
+            return Opcode.RELEASE;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            delivery.encode(out);
+            out.varint(delayNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
+        }
+    }
+
     /** Ends a delivery whose client is not at fault, without counting its attempt [Q45]. Returns a {@link Result.Flag}, like {@link Nack}. */
     record Abandon(DeliveryRef delivery, Cause cause, long delayNanos) implements Settling {
         /** Why the delivery ends. */
@@ -541,6 +570,8 @@ public sealed interface DeliveryAction extends Action {
         Result execute(Ack action);
 
         Result execute(Nack action);
+
+        Result execute(Release action);
 
         Result execute(Abandon action);
 

@@ -10,10 +10,12 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.gateway.Provenance;
+import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -74,7 +76,8 @@ public final class SettingsCodec {
         optional(out, number(deliveries.maxDeliveries()));
         optional(out, nanos(deliveries.elementTtl()));
         optional(out, deliveries.capacityBytes());
-        optional(out, deliveries.strict() == null ? null : deliveries.strict() ? 1L : 0L);
+        DeliveryOrder order = Settings.order(deliveries);
+        optional(out, order == null ? null : (Long) orderCode(order));
         writeFlagged(out, QUEUE_FLAGS, settings);
     }
 
@@ -83,12 +86,11 @@ public final class SettingsCodec {
         Long maxDeliveries = optional(in);
         Long ttl = optional(in);
         Long bytes = optional(in);
-        Long strict = optional(in);
-        QueueSettings fixed = validated(() -> settings.with(DeliverySettings.UNSET
+        DeliveryOrder order = order(optional(in));
+        QueueSettings fixed = validated(() -> settings.with(Settings.withOrder(DeliverySettings.UNSET, order)
                 .withMaxDeliveries(maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries))
                 .withElementTtl(ttl == null ? null : Duration.ofNanos(ttl))
-                .withCapacityBytes(bytes)
-                .withStrict(strict == null ? null : (Boolean) (strict != 0))));
+                .withCapacityBytes(bytes)));
         return validated(() -> readFlagged(in, QUEUE_FLAGS, fixed, "queue"));
     }
 
@@ -222,6 +224,24 @@ public final class SettingsCodec {
             case SHARED -> 3;
             case COPY -> 4;
         };
+    }
+
+    private static long orderCode(DeliveryOrder order) {
+        return switch (order) {
+            case NORMAL -> 0;
+            case STRICT -> 1;
+            case FAIR -> 2;
+        };
+    }
+
+    private static @Nullable DeliveryOrder order(@Nullable Long code) {
+        if (code == null) {
+            return null;
+        }
+        return Arrays.stream(DeliveryOrder.values())
+                .filter(order -> orderCode(order) == code)
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("unknown order code " + code));
     }
 
     private static int policyCode(FullPolicy policy) {

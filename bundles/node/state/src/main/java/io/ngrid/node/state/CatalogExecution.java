@@ -14,6 +14,7 @@ import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.KeyConversion;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
@@ -125,7 +126,7 @@ final class CatalogExecution implements CatalogAction.Handler {
             return Execution.invalid("a temporary queue with the settings " + requested + " and a lease of "
                     + action.leaseNanos() + " ns");
         }
-        Result rejection = checkTopic(null, requested);
+        Result rejection = check(null, requested);
         if (rejection != null) {
             return rejection;
         }
@@ -178,6 +179,17 @@ final class CatalogExecution implements CatalogAction.Handler {
         return all;
     }
 
+    /** Returns why a queue cannot have the given settings, or null. */
+    private @Nullable Result check(@Nullable QueueState existing, QueueSettings settings) {
+        String limit = Settings.keyLimitWithoutFairOrder(settings);
+        return limit == null
+                ? checkTopic(existing, settings)
+                : Execution.rejected(
+                        Reason.OTHER_SETTINGS,
+                        "queue " + settings.name() + " cannot have " + limit + " without order = fair. Set that order,"
+                                + " or set key.rate = none and key.in.flight.max = 1");
+    }
+
     /** Returns why a topic or subscription cannot have the given settings, or null. */
     private @Nullable Result checkTopic(@Nullable QueueState existing, QueueSettings settings) {
         if (Names.isTopic(settings.name())
@@ -223,7 +235,7 @@ final class CatalogExecution implements CatalogAction.Handler {
 
     /** Changes the settings of a queue that is not a dead-letter queue, unless its topic prevents that. */
     private Result update(QueueState existing, QueueSettings settings) {
-        Result rejection = checkTopic(existing, settings);
+        Result rejection = check(existing, settings);
         if (rejection != null) {
             return rejection;
         }
@@ -309,7 +321,7 @@ final class CatalogExecution implements CatalogAction.Handler {
             return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
         }
         if (existing == null) {
-            Result rejection = checkTopic(null, requested);
+            Result rejection = check(null, requested);
             if (rejection != null) {
                 return rejection;
             }
@@ -378,7 +390,8 @@ final class CatalogExecution implements CatalogAction.Handler {
         boolean redirected = !Objects.equals(
                         before.topic(), settings.deliveries().topic())
                 || !Objects.equals(before.filter(), settings.deliveries().filter());
-        QueueState changed = existing.with(settings).restamped(execution.now());
+        QueueState changed = KeyConversion.step(
+                existing.with(settings).restamped(execution.now()), Execution.MAX_TRANSITIONS, execution.now(), level);
         execution.store(existing, redirected ? declared(changed) : changed);
         if (existing.deadLetters() != null) {
             QueueState letters = execution.deadLetters(existing);

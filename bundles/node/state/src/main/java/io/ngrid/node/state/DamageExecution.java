@@ -83,12 +83,12 @@ final class DamageExecution {
     }
 
     /**
-     * The positions of the damaged elements in a result. Those that follow one return too if the queue is strict, or if they are leased:
+     * The positions of the damaged elements in a result. Those that follow one return too if the queue is strict or fair, or if they are leased:
      * the result of a receive has no placeholders, and its remaining bodies must keep their positions.
      */
     private List<Integer> returned(Result result, String name, Set<Long> damaged) {
         QueueState queue = queue(name, result.elementQueue());
-        boolean withRest = result instanceof Result.Received || (queue != null && queue.isStrict());
+        boolean withRest = result instanceof Result.Received || (queue != null && (queue.isStrict() || queue.isFair()));
         List<Integer> positions = new ArrayList<>();
         for (int position = 0; position < result.elements().size(); position++) {
             long sequence = result.elements().get(position);

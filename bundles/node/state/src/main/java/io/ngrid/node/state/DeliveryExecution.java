@@ -10,6 +10,8 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.KeyConversion;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
@@ -43,7 +45,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         /** The whole queue. */
         DELETED(4),
         /** A dead letter beyond the limit. */
-        DROPPED(5);
+        DROPPED(5),
+        /** The progress of a conversion [Q60], or grants of keys that have ended [Q59]. */
+        KEYS(6);
 
         final int code;
 
@@ -146,6 +150,20 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     @Override
+    public Result execute(DeliveryAction.Release action) {
+        if (action.delayNanos() < 1 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
+            return Execution.invalid("a delay of " + action.delayNanos() + " ns");
+        }
+        DeliveryRef id = action.delivery();
+        QueueState queue = leasedFrom(id);
+        if (queue != null) { // first, so that the hold ends with the key if the element has expired
+            long end = Deadlines.roundUp(now + action.delayNanos());
+            execution.store(queue, KeyDeliveries.held(queue, lease(queue, id).orderingKey(), end));
+        }
+        return execute(new DeliveryAction.Nack(id, action.delayNanos(), false, ""));
+    }
+
+    @Override
     public Result execute(DeliveryAction.Abandon action) {
         if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("a delay of " + action.delayNanos() + " ns");
@@ -237,7 +255,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     Transition endAttempt(
             QueueState leased, long sequence, DeliveryRecord record, boolean counted, long delay, FailureText failure) {
         QueueState queue = leased.withoutFollowers(sequence, record);
-        if (queue.held().inFlight() < leased.held().inFlight()) {
+        if (!queue.held().equals(leased.held())) {
             execution.store(leased, queue);
         }
         int attempts = counted ? record.attempts() : record.attempts() - 1;
@@ -426,6 +444,18 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (queue.excessDeadLetters() > 0) {
             return DeadLetterLimit.trim(execution, queue, limit);
         }
+        if (queue.isConverting()) {
+            execution.store(queue, KeyConversion.step(queue, limit, now, execution.level()));
+            execution.transitions(queue.created(), 0, Transition.KEYS.code);
+            return limit;
+        }
+        if (KeyDeliveries.grantsDeadline(queue) <= now) {
+            QueueState after = KeyDeliveries.withoutEndedGrants(queue, now, limit);
+            int count = KeyDeliveries.grantCount(queue) - KeyDeliveries.grantCount(after);
+            execution.store(queue, after);
+            execution.transitions(queue.created(), count, Transition.KEYS.code);
+            return count;
+        }
         if (queue.ownerDeadline() <= now && now >= execution.expiry().graceEnd()) {
             execution.delete(queue); // [Q37]
             execution.transitions(queue.created(), 0, Transition.DELETED.code);
@@ -469,9 +499,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (record.status() != Status.READY) {
             return end(queue, sequence, record);
         }
-        QueueState waiting = queue.taken(sequence, record.returned(record.attempts(), now));
-        execution.store(queue, waiting);
-        return end(waiting, sequence, record);
+        execution.store(queue, queue.taken(sequence, record.returned(record.attempts(), now)));
+        // Storing may have activated another element of a concurrent key.
+        return end(Objects.requireNonNull(execution.queue(queue.settings().name())), sequence, record);
     }
 
     private int end(QueueState queue, long sequence, DeliveryRecord record) {

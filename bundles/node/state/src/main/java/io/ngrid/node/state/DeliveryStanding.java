@@ -7,7 +7,9 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.settings.Settings;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +106,9 @@ public final class DeliveryStanding {
         return lease != null
                 && lease.orderingKey() != 0
                 && !queue.isBlocked()
-                && !DeliveryLimits.applyTo(queue) // its consumers do not prefetch groups [Q56]
+                && DeliveryLimits.rate(queue) == null // the consumers of a limited queue do not prefetch groups [Q56]
+                && !Settings.IN_FLIGHT_MAX.isSet(queue.settings().deliveries())
+                && KeyDeliveries.notBefore(queue, lease.orderingKey()) <= now
                 && queue.origin() == null
                 && Receives.follower(queue, lease.orderingKey(), now) != 0;
     }

@@ -8,6 +8,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.ElementStore.Change;
@@ -108,6 +109,12 @@ final class ElementExecution implements ElementAction.Handler {
         if (record != null && record.status() == Status.BLOCKED) {
             return wrongState(queue, sequence, "waits for " + execution.blocker(queue, record));
         }
+        long key = record == null ? 0 : record.orderingKey();
+        QueueState released = KeyDeliveries.withoutHold(queue, key); // [Q59]
+        if (queue.isReady(sequence) && KeyDeliveries.heldUntil(queue, key) > execution.now()) {
+            execution.store(queue, released);
+            return DONE;
+        }
         if (record == null || (record.status() != Status.DELAYED && record.status() != Status.RETURNED)) {
             return wrongState(queue, sequence, "is not delayed");
         }
@@ -116,7 +123,7 @@ final class ElementExecution implements ElementAction.Handler {
         }
         DeliveryRecord ready =
                 record.ready(record.attempts()).dueAt(Math.min(record.options().due(), execution.now()));
-        execution.store(queue, execution.due(queue, sequence, record).ready(sequence, ready));
+        execution.store(queue, execution.due(released, sequence, record).requeued(sequence, ready));
         return DONE;
     }
 

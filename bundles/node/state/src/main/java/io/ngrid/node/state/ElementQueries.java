@@ -8,6 +8,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.ReplayLevels;
@@ -75,7 +76,12 @@ final class ElementQueries {
     }
 
     static Answer.Listing chosen(GridState state, QueueState queue, Query.Chosen query) {
-        long delay = DeliveryLimits.nextGrant(queue, state.time()) - state.time();
+        long earliestKey = query.sequences().stream()
+                .limit(QueueAdmin.MAX_PAGE)
+                .mapToLong(sequence -> KeyDeliveries.notBeforeElement(queue, sequence))
+                .min()
+                .orElse(0);
+        long delay = Math.max(DeliveryLimits.nextGrant(queue, state.time()), earliestKey) - state.time();
         if (delay > 0) {
             return new Answer.Listing(queue.created(), List.of(), delay);
         }
@@ -83,7 +89,7 @@ final class ElementQueries {
                 ? List.of()
                 : query.sequences().stream()
                         .limit(QueueAdmin.MAX_PAGE)
-                        .filter(queue::isReady)
+                        .filter(sequence -> queue.isReady(sequence) && KeyDeliveries.notBeforeElement(queue, sequence) <= state.time())
                         .toList();
         return new Answer.Listing(
                 queue.created(),

@@ -15,9 +15,12 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Turns;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
@@ -346,16 +349,39 @@ final class QueueExecution implements QueueAction.Handler {
             return Execution.invalid("a poll of " + max + " elements");
         }
         int allowed = (int) Math.min(Math.min(max, MAX_POLL), DeliveryLimits.forPolls(queue, now));
+        if (queue.isFair() && !queue.isBlocked()) {
+            return pollInTurns(queue, allowed);
+        }
         List<Long> next = queue.isBlocked() || allowed == 0 ? List.of() : queue.inDeliveryOrder(0, allowed);
         List<Long> taken = queue.deliverable(next, now);
         if (!taken.isEmpty()) {
             QueueState rest = queue.usesPriorities() || taken.size() < next.size()
                     ? removeEach(queue, taken)
                     : removeLowest(queue, taken.size(), false);
-            execution.store(
-                    queue, DeliveryLimits.granted(rest, taken.size(), now).polled(taken.size()));
+            storePolled(queue, rest, taken.size());
         }
         return PolledElements.result(queue, taken, level);
+    }
+
+    /** A key can have several turns in one poll. Otherwise the elements without a key would fill the rest of each batch [Q58]. */
+    private Result pollInTurns(QueueState queue, int max) {
+        Turns turns = new Turns();
+        List<Long> taken = new ArrayList<>();
+        QueueState rest = queue;
+        for (long next; taken.size() < max && (next = turns.next(rest, now)) != Turns.NONE; ) {
+            DeliveryRecord record = rest.record(next);
+            long key = record == null ? 0 : record.orderingKey();
+            rest = KeyDeliveries.delivered(Turns.served(rest, key).withoutReady(next, 1), key, now, level);
+            taken.add(next);
+        }
+        if (!taken.isEmpty()) {
+            storePolled(queue, rest, taken.size());
+        }
+        return PolledElements.result(queue, taken, level);
+    }
+
+    private void storePolled(QueueState queue, QueueState rest, int count) {
+        execution.store(queue, DeliveryLimits.granted(rest, count, now, level).polled(count));
     }
 
     private Result move(QueueState from, QueueState to, QueueAction.Move move) {

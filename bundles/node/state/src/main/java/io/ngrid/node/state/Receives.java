@@ -7,7 +7,9 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +44,27 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         QueueState after = action.max() == 1 ? queue : queue.editing(new Object());
+        after = queue.isFair() ? leaseInTurns(after, max, action) : leaseInOrder(after, max, action);
+        return result(queue, action.max() == 1 ? after : after.editing(null));
+    }
+
+    private QueueState leaseInOrder(QueueState queue, int max, DeliveryAction.Receive action) {
+        QueueState after = queue;
         List<Long> ready = queue.deliverable(queue.inDeliveryOrder(0, max), now);
         for (int i = 0; i < ready.size() && !ended; i++) {
-            after = lease(after, ready.get(i), action);
+            after = lease(after, ready.get(i), action, 0);
         }
-        return result(queue, action.max() == 1 ? after : after.editing(null));
+        return after;
+    }
+
+    /** Each lease changes whose turn it is [Q58]. */
+    private QueueState leaseInTurns(QueueState queue, int max, DeliveryAction.Receive action) {
+        Turns turns = new Turns();
+        QueueState after = queue;
+        for (long next; hasRoom(max) && (next = turns.next(after, now)) != Turns.NONE; ) {
+            after = lease(after, next, action, 0);
+        }
+        return after;
     }
 
     Result execute(DeliveryAction.ReceiveChosen action) {
@@ -58,8 +76,8 @@ final class Receives {
         int allowed = allowed(queue, max);
         QueueState after = queue;
         for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.deliverable(action.sequences(), now)) {
-            if (hasRoom(allowed) && after.isReady(sequence) && (!queue.isStrict() || after.readyFrom(0) == sequence)) {
-                after = lease(after, sequence, action);
+            if (hasRoom(allowed) && after.isReady(sequence) && (!queue.isStrict() || after.readyFrom(0) == sequence) && KeyDeliveries.notBeforeElement(after, sequence) <= now) {
+                after = lease(after, sequence, action, 0);
             }
         }
         return result(queue, after);
@@ -74,26 +92,29 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         QueueState after = queue.withIndexedKeys();
-        TreeMap<Long, Long> keysByFollower = new TreeMap<>();
+        TreeMap<Long, Holder> holdersByFollower = new TreeMap<>();
         for (DeliveryRef held : action.held()) {
             DeliveryRecord lease = deliveries.validLease(queue, held.created(), held.sequence(), held.receipt());
             if (lease != null && lease.orderingKey() != 0 && held.queue().equals(action.queue())) {
-                addFollower(after, lease.orderingKey(), keysByFollower);
+                addFollower(after, new Holder(lease.orderingKey(), held.sequence()), holdersByFollower);
             }
         }
-        int allowed = allowed(queue, action.max());
-        while (!keysByFollower.isEmpty() && hasRoom(allowed)) {
-            Map.Entry<Long, Long> next = keysByFollower.pollFirstEntry();
-            after = lease(after, next.getKey(), action);
-            addFollower(after, next.getValue(), keysByFollower);
+        long allowed = Math.min(Math.min(action.max(), DeliveryExecution.MAX_RECEIVE), DeliveryLimits.forFollowers(queue, now));
+        while (!holdersByFollower.isEmpty() && hasRoom(allowed)) {
+            Map.Entry<Long, Holder> next = holdersByFollower.pollFirstEntry();
+            after = lease(after, next.getKey(), action, next.getValue().sequence());
+            addFollower(after, next.getValue(), holdersByFollower);
         }
         return result(queue, after);
     }
 
-    private void addFollower(QueueState queue, long key, Map<Long, Long> keysByFollower) {
-        long follower = follower(queue, key, now);
-        if (follower != 0) {
-            keysByFollower.put(follower, key);
+    /** A delivery whose ordering key the receive continues. */
+    private record Holder(long key, long sequence) {}
+
+    private void addFollower(QueueState queue, Holder holder, Map<Long, Holder> holdersByFollower) {
+        long follower = follower(queue, holder.key(), now);
+        if (follower != 0 && KeyDeliveries.notBefore(queue, holder.key()) <= now) {
+            holdersByFollower.put(follower, holder);
         }
     }
 
@@ -119,11 +140,12 @@ final class Receives {
         return (int) Math.min(Math.min(max, DeliveryExecution.MAX_RECEIVE), DeliveryLimits.forReceives(queue, now));
     }
 
-    private boolean hasRoom(int allowed) {
+    private boolean hasRoom(long allowed) {
         return !ended && sequences.size() < allowed;
     }
 
-    private QueueState lease(QueueState queue, long sequence, DeliveryAction.Leasing action) {
+    /** @param holder the lease that the element follows, or 0 */
+    private QueueState lease(QueueState queue, long sequence, DeliveryAction.Leasing action, long holder) {
         DeliveryRecord before = queue.record(sequence);
         ended = isDeliveredAlone(queue, before);
         if (ended && !sequences.isEmpty()) {
@@ -138,7 +160,14 @@ final class Receives {
                         ? AttemptCount.of(record.attempts(), record.lastError().losses(), record.ttlExempt())
                         : record.attempts());
         redelivered += record.attempts() > 1 ? 1 : 0;
-        return execution.due(queue, sequence, before).taken(sequence, before, record);
+        if (!queue.isFair()) {
+            return execution.due(queue, sequence, before).taken(sequence, before, record);
+        }
+        long key = record.orderingKey();
+        QueueState after = action instanceof DeliveryAction.Receive ? Turns.served(queue, key) : queue;
+        after = execution.due(after, sequence, before).taken(sequence, before, record);
+        after = holder == 0 ? after : KeyDeliveries.sharingSlot(after, key, holder, sequence);
+        return KeyDeliveries.delivered(after, key, now, execution.level());
     }
 
     private static long receipt(QueueState queue) {
@@ -161,7 +190,7 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         execution.store(
-                queue, DeliveryLimits.granted(after, sequences.size(), now).received(redelivered));
+                queue, DeliveryLimits.granted(after, sequences.size(), now, execution.level()).received(redelivered));
         return new Result.Received(queue.created(), receipt(queue), sequences, attempts);
     }
 }

@@ -3,14 +3,17 @@ package io.ngrid.node.state;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -48,12 +51,50 @@ public final class ScanCursor {
         if (sameQueue) {
             newlySkipped.forEach(sequence -> skip(queue, sequence));
         }
-        List<Long> found = new ArrayList<>();
+        Candidates found = new Candidates(queue, state.time(), max);
         boolean delivers = !queue.isBlocked() && DeliveryLimits.inFlightRoom(queue) > 0;
         for (int priority = highestPriority(); priority >= 0 && delivers; priority--) {
-            collect(state, queue, priority, unwanted, max, found);
+            collect(state, queue, priority, unwanted, found);
         }
-        return found;
+        return found.sequences();
+    }
+
+    /**
+     * The result of one search. The time of a replica is that of its last entry, so only the leader knows whether the rate or hold of a key
+     * has ended since [Q59]. The elements that may still wait therefore come last, earliest first.
+     */
+    private static final class Candidates {
+        private record Waiting(long notBefore, long sequence) {}
+
+        private final QueueState queue;
+        private final long now;
+        private final int max;
+        private final List<Long> due = new ArrayList<>();
+        private final TreeSet<Waiting> waiting =
+                new TreeSet<>(Comparator.comparingLong(Waiting::notBefore).thenComparingLong(Waiting::sequence));
+
+        Candidates(QueueState queue, long now, int max) {
+            this.queue = queue;
+            this.now = now;
+            this.max = max;
+        }
+
+        boolean isFull() {
+            return due.size() >= max;
+        }
+
+        void add(long sequence) {
+            long notBefore = KeyDeliveries.notBeforeElement(queue, sequence);
+            if (notBefore <= now) {
+                due.add(sequence);
+            } else if (waiting.add(new Waiting(notBefore, sequence)) && waiting.size() > max) {
+                waiting.pollLast();
+            }
+        }
+
+        List<Long> sequences() {
+            return Stream.concat(due.stream(), waiting.stream().map(Waiting::sequence)).limit(max).toList();
+        }
     }
 
     /** The number of ranges, which determines the memory and the cost of a search. */
@@ -83,11 +124,11 @@ public final class ScanCursor {
 
     /** Also joins the ranges that it passes, and forgets those without a ready element. */
     private void collect(
-            GridState state, QueueState queue, int priority, LongPredicate unwanted, int max, List<Long> found) {
+            GridState state, QueueState queue, int priority, LongPredicate unwanted, Candidates found) {
         TreeMap<Long, Long> ranges = skipped.get(priority);
         long previous = NONE; // the start of the range that ends at from
         long from = 0;
-        while (found.size() < max) {
+        while (!found.isFull()) {
             long next = readyFrom(queue, priority, from);
             Map.Entry<Long, Long> range = ranges.floorEntry(next);
             boolean isSkipped = range != null && range.getValue() > next;

@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
@@ -43,7 +44,7 @@ public final class SettingsCompatibility {
             if (difference == null) {
                 difference = difference(
                         subject,
-                        setting.label(),
+                        setting.type() == DeliveryOrder.class && level < FeatureLevel.FAIR_QUEUES ? "strict order" : setting.label(),
                         shown(setting.get(existing), level),
                         shown(setting.get(requested), level));
             }
@@ -52,6 +53,9 @@ public final class SettingsCompatibility {
     }
 
     private static @Nullable Object shown(@Nullable Object value, int level) {
+        if (value instanceof DeliveryOrder order) {
+            return level < FeatureLevel.FAIR_QUEUES ? (Object) (order == DeliveryOrder.STRICT) : Value.word(order);
+        }
         return value instanceof Duration time ? RejectionMessages.duration(time, level) : value;
     }
 

@@ -201,7 +201,7 @@ final class StuckQueues {
     /** Waiting for the next grant of a rate is not a problem. */
     private static long grantIntervalMillis(QueueView queue) {
         DeliveryRate rate = Settings.DELIVERY_RATE.get(queue.settings());
-        return rate == null ? 0 : rate.intervalNanos() / 1_000_000;
+        return rate == null ? 0 : rate.intervalNanos(0) / 1_000_000;
     }
 
     private Optional<Finding> noConsumer(QueueView queue) {

@@ -27,6 +27,7 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.Settlement;
 import java.time.Duration;
@@ -274,7 +275,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
             return ExpectedElements.followsAck(state, id);
         }
         QueueState queue = state.queue(id.queue());
-        long ready = queue == null ? 0 : DeliveryLimits.receivable(queue, state.time());
+        long ready = queue == null ? 0 : DeliveryLimits.receivable(queue, state.time(), 2);
         // Until this node has applied the receive, it counts this element as ready.
         return ready > 1
                 || (ready == 1
@@ -385,6 +386,17 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public void release(Duration delay) {
+        long nanos = DurationLimits.delay(delay);
+        if (nanos == 0 || envelope.orderingKey() == null || client.level() < FeatureLevel.FAIR_QUEUES) {
+            backOff(delay);
+            return;
+        }
+        handling.end(System.nanoTime(), false);
+        settle(new DeliveryAction.Release(id, nanos));
+    }
+
+    @Override
+    public void backOff(Duration delay) {
         handling.end(System.nanoTime(), false);
         settle(new DeliveryAction.Nack(id, DurationLimits.delay(delay), false, ""));
     }

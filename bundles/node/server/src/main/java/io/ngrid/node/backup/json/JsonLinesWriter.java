@@ -19,6 +19,7 @@ import io.ngrid.node.command.SavedEntry;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.SavedProducer;
 import io.ngrid.spi.gateway.Provenance;
+import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.Value;
@@ -301,7 +302,9 @@ public final class JsonLinesWriter implements ContentSink {
         <S> Line putAll(List<Setting<S, ?>> table, S settings) {
             for (Setting<S, ?> setting : table) {
                 Object value = setting.get(settings);
-                if (value instanceof Number || value instanceof Boolean || value instanceof Duration) {
+                if (value instanceof DeliveryOrder order && order != DeliveryOrder.FAIR) {
+                    put(JsonMembers.STRICT, order == DeliveryOrder.STRICT);
+                } else if (value instanceof Number || value instanceof Boolean || value instanceof Duration) {
                     put(setting.member(), value);
                 } else if (value instanceof List<?> list) {
                     put(setting.member(), list.isEmpty() ? null : list);

@@ -5,6 +5,7 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.node.command.RestoreAction;
+import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.Value;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Typed access to the members of one imported line. It records the names that were requested, to detect misspelt ones. */
 final class JsonMembers {
+    /** The member that stands for the values {@code normal} and {@code strict} of a queue's order. */
+    static final String STRICT = "strict";
+
     private static final Pattern UUID_FORMAT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final Map<String, @Nullable Object> members;
@@ -107,6 +111,9 @@ final class JsonMembers {
     <S> S settings(S defaults, List<Setting<S, ?>> allowed) {
         S settings = defaults;
         for (Setting<S, ?> setting : allowed) {
+            if (setting.type() == DeliveryOrder.class && has(STRICT)) {
+                settings = setting.with(settings, bool(STRICT) ? DeliveryOrder.STRICT : DeliveryOrder.NORMAL);
+            }
             if (has(setting.member())) {
                 settings = setting.with(settings, value(setting));
             }

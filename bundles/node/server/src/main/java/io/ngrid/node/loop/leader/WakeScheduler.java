@@ -9,6 +9,7 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.RoomDemand;
 import io.ngrid.node.state.queue.DeliveryLimits;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.settings.DeliveryRate;
@@ -50,6 +51,9 @@ final class WakeScheduler {
 
     /** At a high rate, the grants of this time share a turn of the event loop. */
     private static final long MIN_TIMER_NANOS = 1_000_000;
+
+    /** How often the keys of a fair queue are examined while a wake is outstanding for each one that is due. */
+    private static final long KEY_TIMER_NANOS = 10_000_000;
 
     /** How long the failed offers of a queue are remembered without a waiter. A step waits again only after its result. */
     private static final long MEMORY_NANOS = 5_000_000_000L;
@@ -403,21 +407,35 @@ final class WakeScheduler {
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return wakes;
         }
-        long allowed = list.key.isOfPolls() ? wakes : Math.min(wakes, DeliveryLimits.inFlightRoom(queue));
+        long room = list.key.isOfPolls() ? Long.MAX_VALUE : DeliveryLimits.inFlightRoom(queue);
+        long now = logTime.getAsLong();
+        long allowed = queue.isFair() ? withinKeyLimits(list, queue, room, now) : Math.min(wakes, room);
         DeliveryRate rate = DeliveryLimits.rate(queue);
         if (rate == null) {
             return allowed;
         }
-        long now = logTime.getAsLong();
         long demand = list.outstanding.isEmpty()
                 ? now
                 : list.outstanding.values().iterator().next().logTime;
         long next = DeliveryLimits.nextGrant(queue, demand);
-        long grants = rate.grantsBy(next, now);
+        long interval = DeliveryLimits.intervalNanos(queue, rate);
+        long grants = now < next ? 0 : 1 + (now - next) / interval;
         if (grants < allowed && !list.waiters.isEmpty()) {
-            timers.set(list, next + grants * rate.intervalNanos());
+            timers.set(list, next + grants * interval);
         }
         return Math.min(allowed, grants);
+    }
+
+    /** The number of wakes that the keys of a fair queue allow, up to the room for elements in flight [Q59]. */
+    private long withinKeyLimits(WaitList list, QueueState queue, long room, long now) {
+        long waiters = list.waiters.values().stream().mapToLong(count -> Math.min(MAX_OUTSTANDING, count)).sum();
+        long wanted = Math.min(room, list.outstanding.size() + waiters);
+        long grantable = KeyDeliveries.grantable(queue, now, wanted);
+        if (grantable < Math.min(wanted, queue.available()) && waiters > 0) {
+            // The state knows only the earliest time of all keys, which is in the past while any of them is due.
+            timers.set(list, grantable == 0 ? KeyDeliveries.earliest(queue) : now + KEY_TIMER_NANOS);
+        }
+        return Math.min(room, grantable + list.expectedCount());
     }
 
     /** The latest time for the next {@link #dispatch}, or {@link Long#MAX_VALUE}. */

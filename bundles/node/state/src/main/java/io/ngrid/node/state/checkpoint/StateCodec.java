@@ -144,7 +144,7 @@ public final class StateCodec {
     }
 
     static QueueCodec queueCodec(int format) {
-        return new QueueCodec(format >= FOURTH_FORMAT);
+        return new QueueCodec(format >= FOURTH_FORMAT, format >= SIXTH_FORMAT);
     }
 
     private static int format(int level) {

@@ -96,12 +96,12 @@ public final class Backlog {
     }
 
     /**
-     * The element that most needs attention among those that block others; {@link #NONE} if none is blocked. One that keeps failing precedes
+     * The element that most needs attention among those that block others; {@link #NONE} if there is none. One that keeps failing precedes
      * an older one, which may only be the head of a long backlog.
      */
     public long blocker() {
         long blocked = queue.firstBlocked(DeliveryRecord.NO_DEADLINE - 1);
-        if (blocked == NONE) {
+        if (blocked == NONE || queue.hasConcurrentKeys()) {
             return NONE;
         }
         List<Long> blockers = new ArrayList<>();
@@ -115,7 +115,9 @@ public final class Backlog {
                 sequence = state.applyAsLong(sequence + 1);
             }
         }
-        return Collections.max(
+        // In a fair queue, a ready element merely waits for its turn or for its key's rate.
+        blockers.removeIf(sequence -> queue.isFair() && queue.isReady(sequence) && !keepsFailing(sequence));
+        return blockers.isEmpty() ? NONE : Collections.max(
                 blockers, Comparator.comparing(this::keepsFailing).thenComparing(byAge()));
     }
 

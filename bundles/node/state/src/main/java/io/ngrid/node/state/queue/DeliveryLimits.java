@@ -1,17 +1,22 @@
 package io.ngrid.node.state.queue;
 
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Applies {@code in.flight.max} and {@code delivery.rate} to the state of a queue [Q56]. All times are log times. */
+/** Applies {@code in.flight.max} and {@code delivery.rate} to the state of a queue [Q56], in addition to {@link KeyDeliveries}. All times are log times. */
 public final class DeliveryLimits {
+    /** Stands for the holds of keys among the limits [Q59]. */
+    public static final String RELEASE = "release";
+
     private static final long UNLIMITED = Long.MAX_VALUE;
 
     private DeliveryLimits() {}
 
+    /** Whether a limit or the hold of a key may keep a ready element from being delivered. */
     public static boolean applyTo(QueueState queue) {
-        return Settings.limitsDeliveries(queue.settings().deliveries());
+        return queue.isFair() || Settings.limitsDeliveries(queue.settings().deliveries());
     }
 
     public static @Nullable DeliveryRate rate(QueueState queue) {
@@ -24,51 +29,69 @@ public final class DeliveryLimits {
         return max == null ? UNLIMITED : Math.max(0, max - queue.held().inFlight());
     }
 
-    /** The number of elements that the limits grant to polls. A polled element is never in flight, so only the rate applies. */
+    /** The most elements that the limits grant to polls. A polled element is never in flight, so only the rates and holds apply. */
     public static long forPolls(QueueState queue, long now) {
-        DeliveryRate rate = rate(queue);
-        return rate == null ? UNLIMITED : rate.grantsBy(nextGrant(queue, rate, now), now);
+        return KeyDeliveries.earliest(queue) > now ? 0 : grantsOfRate(queue, now);
     }
 
-    /** The number of elements that the limits grant to receives. */
+    private static long grantsOfRate(QueueState queue, long now) {
+        DeliveryRate rate = rate(queue);
+        return rate == null ? UNLIMITED : queue.deliveries().grants().allowed(rate, now);
+    }
+
+    /** The most elements that the limits grant to receives. */
     public static long forReceives(QueueState queue, long now) {
         return Math.min(inFlightRoom(queue), forPolls(queue, now));
     }
 
-    /** The number of elements that a receive could lease. */
-    public static long receivable(QueueState queue, long now) {
-        return Math.min(queue.available(), forReceives(queue, now));
+    /** The same for following elements, which are not ready and may be of other keys than the ready ones [Q41]. */
+    public static long forFollowers(QueueState queue, long now) {
+        return Math.min(inFlightRoom(queue), grantsOfRate(queue, now));
     }
 
-    /** The time from which the rate allows a request that was made at {@code demand}; that time itself without a rate. */
+    /** The number of elements that a receive of {@code max} could lease. */
+    public static long receivable(QueueState queue, long now, long max) {
+        return KeyDeliveries.grantable(queue, now, Math.min(max, forReceives(queue, now)));
+    }
+
+    /** The time from which the rates and holds allow a request that was made at {@code demand}; that time itself without any. */
+    public static long nextDelivery(QueueState queue, long demand) {
+        return Math.max(nextGrant(queue, demand), KeyDeliveries.earliest(queue));
+    }
+
+    /** The same for {@code delivery.rate} alone. */
     public static long nextGrant(QueueState queue, long demand) {
         DeliveryRate rate = rate(queue);
-        return rate == null ? demand : nextGrant(queue, rate, demand);
+        return rate == null ? demand : queue.deliveries().grants().next(rate, demand);
     }
 
-    private static long nextGrant(QueueState queue, DeliveryRate rate, long demand) {
-        return rate.nextGrant(queue.deliveries().lastGrant(), demand);
+    /** The current distance between two grants of the queue's rate. */
+    public static long intervalNanos(QueueState queue, DeliveryRate rate) {
+        return queue.deliveries().grants().intervalNanos(rate, 0);
     }
 
-    /** Counts deliveries against the rate. There must be at least one, and no more than the rate grants. */
-    public static QueueState granted(QueueState queue, int count, long now) {
+    /** Counts deliveries against the queue's rate. There must be at least one, and no more than the rate grants. */
+    public static QueueState granted(QueueState queue, int count, long now, int level) {
         DeliveryRate rate = rate(queue);
         return rate == null
                 ? queue
                 : queue.with(queue.deliveries()
-                        .withLastGrant(nextGrant(queue, rate, now) + (count - 1) * rate.intervalNanos()));
+                        .with(queue.deliveries().grants().after(rate, count, now, level >= FeatureLevel.LATE_GRANTS)));
     }
 
-    /** The key of the setting that holds ready elements back, or an empty string. The rate does so until allowance remains unused. */
+    /**
+     * The key of the setting that holds ready elements back, {@link #RELEASE}, or an empty string. The queue's rate does so until allowance
+     * remains unused.
+     */
     public static String reached(QueueState queue, long now) {
         if (queue.available() == 0) {
             return "";
         } else if (inFlightRoom(queue) == 0) {
             return Settings.IN_FLIGHT_MAX.key();
+        } else if (KeyDeliveries.earliest(queue) > now) {
+            return KeyDeliveries.isEarliestHeld(queue) ? RELEASE : Settings.KEY_RATE.key();
         }
         DeliveryRate rate = rate(queue);
-        return rate != null && nextGrant(queue, rate, now) > now - rate.toleranceNanos()
-                ? Settings.DELIVERY_RATE.key()
-                : "";
+        return rate != null && nextGrant(queue, now) > now - rate.toleranceNanos() ? Settings.DELIVERY_RATE.key() : "";
     }
 }

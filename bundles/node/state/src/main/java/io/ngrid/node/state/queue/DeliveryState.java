@@ -3,7 +3,6 @@ package io.ngrid.node.state.queue;
 import io.ngrid.node.collect.SequenceSet;
 import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.collect.SequenceTree.Node;
-import io.ngrid.spi.settings.DeliveryRate;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param sizes element sizes, if the queue has a capacity in bytes
  * @param paused whether an operator has stopped polls and receives [Q24]
  * @param ownerDeadline the end of the lease of a temporary queue [Q37], otherwise {@link DeliveryRecord#NO_DEADLINE}
- * @param lastGrant the place of the last delivery in the schedule of {@code delivery.rate} [Q56]
+ * @param grants the position in the schedule of {@code delivery.rate} [Q56]
+ * @param fairness the turns and limits of the keys [Q58]
  */
 record DeliveryState(
         SequenceSet early,
@@ -34,7 +34,8 @@ record DeliveryState(
         OrderingKeys ordering,
         DedupKeys dedup,
         long ownerDeadline,
-        long lastGrant) {
+        Grants grants,
+        Fairness fairness) {
     static final DeliveryState NONE = new DeliveryState(
             SequenceSet.NONE,
             Records.NONE,
@@ -47,7 +48,8 @@ record DeliveryState(
             OrderingKeys.NONE,
             DedupKeys.NONE,
             DeliveryRecord.NO_DEADLINE,
-            DeliveryRate.NEVER);
+            Grants.NONE,
+            Fairness.NONE);
 
     /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
@@ -60,6 +62,7 @@ record DeliveryState(
                 + 16L * offerTimes.times().length
                 + sizes.bySequence().memoryBytes()
                 + ordering.memoryBytes()
+ + fairness.memoryBytes()
                 + dedup.byAge().memoryBytes();
     }
 
@@ -120,6 +123,7 @@ record DeliveryState(
         if (before == null && none) {
             return this;
         }
+        OrderingKeys keys = ordering.changed(sequence, before, record);
         return new DeliveryState(
                 early,
                 records.changed(sequence, before, none ? null : record),
@@ -129,10 +133,11 @@ record DeliveryState(
                 offerTimes,
                 sizes,
                 paused,
-                ordering.changed(sequence, before, record),
+keys,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness.changed(sequence, before, record, keys));
     }
 
     /** Removes the record, size and due time of an element. */
@@ -155,7 +160,8 @@ record DeliveryState(
                         ordering,
                         dedup,
                         ownerDeadline,
-                        lastGrant);
+                        grants,
+                fairness);
     }
 
     /** Counts a receive that returned elements. */
@@ -182,7 +188,8 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState expiredBelow(long sequence) {
@@ -198,7 +205,8 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState with(Reasons changed) {
@@ -222,7 +230,8 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     /** Sets the records of a state that has none, and derives the counts, expiries and ordering keys from them. */
@@ -249,7 +258,8 @@ record DeliveryState(
                 keys.editing(null),
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState with(OfferTimes changed) {
@@ -265,7 +275,8 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState with(ElementSizes changed) {
@@ -281,7 +292,8 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState withoutSizesAndDueTimes(long first, long count) {
@@ -304,7 +316,8 @@ record DeliveryState(
                 OrderingKeys.NONE,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness.cleared());
     }
 
     DeliveryState paused(boolean changed) {
@@ -320,10 +333,11 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
-    DeliveryState withLastGrant(long time) {
+    DeliveryState with(Grants changed) {
         return new DeliveryState(
                 early,
                 records,
@@ -336,7 +350,12 @@ record DeliveryState(
                 ordering,
                 dedup,
                 ownerDeadline,
-                time);
+                changed,
+                fairness);
+    }
+
+    DeliveryState with(Fairness changed) {
+        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup, ownerDeadline, grants, changed);
     }
 
     DeliveryState ownedUntil(long deadline) {
@@ -352,7 +371,8 @@ record DeliveryState(
                 ordering,
                 dedup,
                 deadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState with(DedupKeys changed) {
@@ -368,7 +388,8 @@ record DeliveryState(
                 ordering,
                 changed,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     DeliveryState with(OrderingKeys changed) {
@@ -384,7 +405,8 @@ record DeliveryState(
                 changed,
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness);
     }
 
     /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
@@ -406,6 +428,7 @@ record DeliveryState(
                 ordering.editing(editor),
                 dedup,
                 ownerDeadline,
-                lastGrant);
+                grants,
+                fairness.editing(editor));
     }
 }

@@ -39,7 +39,8 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
      * The elements of one key.
      *
      * @param active the sequence of its active element, or 0
-     * @param followers the elements that are in flight behind the active one, which is then in flight too [Q41]
+     * @param followers the elements that are in flight behind the active one, which is then in flight too [Q41]. For a
+     *     {@linkplain ConcurrentKeys concurrent} key, these and the active one are all elements that are not blocked
      * @param blocked its blocked elements, except the redriven ones
      * @param redriven its blocked elements that were dead letters
      */
@@ -199,7 +200,7 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
     }
 
     /** A bijection that keeps the tree shallow: the hashes of keys with a common prefix differ only in their low bits. */
-    private static long spread(long hash) {
+    static long spread(long hash) {
         return hash * 0x9E37_79B9_7F4A_7C15L;
     }
 

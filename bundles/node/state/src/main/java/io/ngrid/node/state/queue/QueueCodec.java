@@ -12,7 +12,6 @@ import io.ngrid.node.command.SettingsCodec;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.spi.gateway.Provenance;
-import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -28,7 +27,7 @@ import java.util.Map;
 /**
  * Binary encoding of a queue with its delivery state, in {@link Blocks}: a header, then one block for
  * each ready run except the last, for each record, and for each block of sizes, then the deduplication keys. The packed encoding of level 10
- * has {@linkplain PackedMapCodec pages} instead of the blocks of runs, records and sizes.
+ * has {@linkplain PackedMapCodec pages} instead of the blocks of runs, records and sizes. A fair queue ends with its {@linkplain FairnessCodec turns}.
  */
 public final class QueueCodec {
     private static final Status[] STATUSES = Status.values();
@@ -43,11 +42,15 @@ public final class QueueCodec {
 
     private final boolean packed;
 
+    /** Whether it is the encoding of level 15, which has the lateness of grants and the state of fair queues. */
+    private final boolean withFairness;
+
     /** Interns node IDs. */
     private final Map<String, String> nodes = new HashMap<>();
 
-    public QueueCodec(boolean packed) {
+    public QueueCodec(boolean packed, boolean withFairness) {
         this.packed = packed;
+        this.withFairness = withFairness;
     }
 
     /** Writes a queue without delivery state, as one block. */
@@ -105,7 +108,12 @@ public final class QueueCodec {
                     block.varint(queue.ownerDeadline());
                 }
                 if (Settings.DELIVERY_RATE.isSet(queue.settings().deliveries())) {
-                    block.varint(deliveries.lastGrant());
+                    block.varint(deliveries.grants().place());
+                }
+                if (withFairness) {
+                    block.fixed(deliveries.grants().lateness());
+                    block.bool(deliveries.fairness().conversion().firstPass());
+                    block.varint(deliveries.fairness().conversion().from());
                 }
             } else {
                 block.varint(deliveries.early().lengths().size());
@@ -134,6 +142,9 @@ public final class QueueCodec {
             writeBlocks(out, deliveries);
         }
         write(out, deliveries.dedup());
+        if (queue.isFair()) {
+            FairnessCodec.write(out, deliveries.fairness());
+        }
     }
 
     private static void writePages(DataOutput out, DeliveryState deliveries) throws IOException {
@@ -217,6 +228,7 @@ public final class QueueCodec {
             block.end();
         }
         try {
+            deliveries = header.queue().isFair() ? deliveries.with(FairnessCodec.read(in, deliveries)) : deliveries;
             return header.queue().with(deliveries.with(keys));
         } catch (IllegalStateException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -290,6 +302,9 @@ public final class QueueCodec {
         for (long left = header.sizes() + (header.keys() + KEYS_PER_BLOCK - 1) / KEYS_PER_BLOCK; left > 0; left--) {
             Blocks.read(in);
         }
+        if (header.queue().isFair()) {
+            FairnessCodec.skip(in);
+        }
         return new Summary(header.queue().settings().name(), size);
     }
 
@@ -318,14 +333,17 @@ public final class QueueCodec {
                 OrderingKeys.NONE,
                 DedupKeys.NONE,
                 DeliveryRecord.NO_DEADLINE,
-                DeliveryRate.NEVER);
+                Grants.NONE,
+                Fairness.NONE);
         try {
             QueueState queue = new QueueState(
                     created, settings, head, tail, offered, polled, deliveries, deadLetters, origin, null);
             long size = packed ? block.varint() : 0;
             Reasons reasons = Reasons.of(SequenceSet.NONE, packed ? block.varint() : 0);
             long owned = queue.isTemporary() ? block.varint() : DeliveryRecord.NO_DEADLINE;
-            long lastGrant = Settings.DELIVERY_RATE.isSet(settings.deliveries()) ? block.varint() : DeliveryRate.NEVER;
+            long lastGrant = Settings.DELIVERY_RATE.isSet(settings.deliveries()) ? block.varint() : 0;
+            Grants grants = new Grants(lastGrant, withFairness ? block.fixed() : 0);
+            KeyConversion conversion = withFairness ? new KeyConversion(block.bool(), block.varint()) : KeyConversion.DONE;
             long runs = packed ? 0 : block.varint();
             long records = packed ? 0 : block.varint();
             long sizes = packed ? 0 : block.varint();
@@ -339,7 +357,8 @@ public final class QueueCodec {
                             .with(deliveries
                                     .paused(paused)
                                     .ownedUntil(owned)
-                                    .withLastGrant(lastGrant)
+                                    .with(grants)
+.with(Fairness.of(settings.deliveries()).with(conversion))
                                     .with(dedup)
                                     .with(reasons)),
                     size,

@@ -13,7 +13,6 @@ import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
-import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +89,10 @@ public final class QueueState {
 
     /** Creates an empty queue whose first element will have the given sequence. */
     public static QueueState create(long created, QueueSettings settings, long first) {
-        return new QueueState(created, settings, first, first, 0, 0);
+        DeliveryState none = Settings.isFair(settings.deliveries())
+                ? DeliveryState.NONE.with(Fairness.of(settings.deliveries()))
+                : DeliveryState.NONE;
+        return new QueueState(created, settings, first, first, 0, 0, none, null, null, null);
     }
 
     /** Creates the dead-letter queue of a source queue. */
@@ -121,6 +123,10 @@ public final class QueueState {
 
     DeliveryState deliveries() {
         return deliveries;
+    }
+
+    Fairness fairness() {
+        return deliveries.fairness();
     }
 
     /** The name of its dead-letter queue; null if it has none or is one. */
@@ -256,7 +262,7 @@ public final class QueueState {
     }
 
     /**
-     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q24], or strict and blocked by an unfinished delivery [Q6] or a damaged element [D7].
+     * The number of elements that a poll or receive could take; 0 while the queue is paused [Q24], converting [Q60], or strict and blocked by an unfinished delivery [Q6] or a damaged element [D7].
      * {@link DeliveryLimits} may allow fewer.
      */
     public long available() {
@@ -265,11 +271,27 @@ public final class QueueState {
 
     public boolean isBlocked() {
         return isPaused()
+ || isConverting()
                 || (isStrict() && (deliveries.isBusy() || (damagedCount() > 0 && damagedFrom(0) < readyFrom(0))));
     }
 
     public boolean isStrict() {
         return Boolean.TRUE.equals(settings.deliveries().strict());
+    }
+
+    /** Whether its ordering keys take turns [Q58]. */
+    public boolean isFair() {
+        return fairness().isFair();
+    }
+
+    /** Whether an ordering key may have several elements in flight [Q59]. */
+    public boolean hasConcurrentKeys() {
+        return fairness().isConcurrent();
+    }
+
+    /** Whether its elements are still being adapted to a change of the settings [Q60]. */
+    public boolean isConverting() {
+        return !fairness().conversion().isDone();
     }
 
     /** Whether its expired elements become dead letters [Q48]. */
@@ -423,10 +445,11 @@ public final class QueueState {
 
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
-        if (excessDeadLetters() > 0) {
-            return 0; // overdue, so that ticks drop what one entry could not [Q50]
+        if (excessDeadLetters() > 0 || isConverting()) {
+            return 0; // overdue, so that ticks finish what one entry could not [Q50] [Q60]
         }
         long end = Math.min(deliveries.earliestDeadline(), options().expiries().aggregate());
+        end = Math.min(end, KeyDeliveries.grantsDeadline(this));
         if (settings.deliveries().elementTtl() == null) {
             return end;
         }
@@ -527,6 +550,20 @@ public final class QueueState {
                 : options().byPriority().get(priority).ceiling(sequence);
     }
 
+    /** The number of ready elements of one priority. */
+    long readyCount(int priority) {
+        return priority == OfferOptions.DEFAULT_PRIORITY
+                ? unranked()
+                : options().byPriority().get(priority).count();
+    }
+
+    /** The number of those below a sequence, which must not exceed the tail. */
+    long readyBelow(int priority, long sequence) {
+        return priority == OfferOptions.DEFAULT_PRIORITY
+                ? deliveries.early().countBelow(sequence) + Math.max(0, sequence - head)
+                : options().byPriority().get(priority).countBelow(sequence);
+    }
+
     public boolean isReady(long sequence) {
         return sequence < tail && (unrankedFrom(sequence) == sequence || isRanked(sequence));
     }
@@ -569,14 +606,16 @@ public final class QueueState {
         return run == null ? tail : run.key + run.value;
     }
 
-    /** Whether the delivery order differs from the order of sequences [Q38]. */
+    /** Whether priorities make the delivery order differ from the order of sequences [Q38]. */
     public boolean usesPriorities() {
         return options().ranked() > 0 && !isStrict();
     }
 
     /** Up to {@code max} ready sequences in delivery order, from a zero-based position on. */
     public List<Long> inDeliveryOrder(long position, int max) {
-        if (!usesPriorities()) {
+        if (isFair() && !isConverting()) {
+            return Turns.inOrder(this, position, max);
+        } else if (!usesPriorities()) {
             return readyFrom(readyAt(position), max);
         }
         List<Long> found = new ArrayList<>();
@@ -584,7 +623,7 @@ public final class QueueState {
         for (int priority = OfferOptions.MAX_PRIORITY; priority >= 0 && found.size() < max; priority--) {
             boolean ranked = priority != OfferOptions.DEFAULT_PRIORITY;
             SequenceSet set = options().byPriority().get(priority);
-            long count = ranked ? set.count() : unranked();
+            long count = readyCount(priority);
             if (skip < count) {
                 addReady(priority, skip == 0 ? 0 : ranked ? set.at(skip) : unrankedAt(skip), max, found);
             }
@@ -593,7 +632,7 @@ public final class QueueState {
         return found;
     }
 
-    /** Up to {@code max} ready sequences that follow an element in delivery order. That element need not exist any more. */
+    /** Up to {@code max} ready sequences that follow an element in delivery order, disregarding turns. That element need not exist any more. */
     public List<Long> inDeliveryOrderAfter(int priority, long sequence, int max) {
         if (isStrict() || origin != null) {
             return readyFrom(sequence + 1, max);
@@ -626,10 +665,7 @@ public final class QueueState {
         long high = tail;
         while (low < high) { // the highest sequence with at most so many ready elements below it
             long middle = high - (high - low) / 2;
-            if (deliveries.early().countBelow(middle)
-                            + Math.max(0, middle - head)
-                            + options().rankedBelow(middle)
-                    <= position) {
+            if (readyBelow(OfferOptions.DEFAULT_PRIORITY, middle) + options().rankedBelow(middle) <= position) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -785,7 +821,7 @@ public final class QueueState {
         OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
         DeliveryRecord active = key == null ? null : record(key.active());
         QueueState after = insert(sequence, record).polled(-1);
-        return key == null || active == null || active.status() == DeliveryRecord.Status.IN_FLIGHT
+        return key == null || active == null || hasConcurrentKeys() || active.status() == DeliveryRecord.Status.IN_FLIGHT
                 ? after
                 : after.taken(key.active(), active.blocked());
     }
@@ -801,14 +837,17 @@ public final class QueueState {
 
     public QueueState with(QueueSettings changed) {
         // Checkpoints store the last grant only together with a rate.
-        DeliveryState kept = Settings.DELIVERY_RATE.isSet(changed.deliveries())
-                ? deliveries
-                : deliveries.withLastGrant(DeliveryRate.NEVER);
+        DeliveryState kept = Settings.DELIVERY_RATE.isSet(changed.deliveries()) ? deliveries : deliveries.with(Grants.NONE);
+        kept = kept.with(fairness().reconfigured(changed.deliveries(), deliveries));
         return new QueueState(created, changed, head, tail, offered, polled, kept, deadLetters, origin, provenance);
     }
 
     QueueState with(DeliveryState changed) {
         return new QueueState(created, settings, head, tail, offered, polled, changed, deadLetters, origin, provenance);
+    }
+
+    QueueState with(Fairness changed) {
+        return with(deliveries.with(changed));
     }
 
     /** Records the size of an element if the queue has a capacity in bytes. */
@@ -1063,7 +1102,8 @@ public final class QueueState {
 
     /** Adds an element at a sequence that the queue has already used. It is blocked if its ordering key is in use [Q27]. */
     public QueueState insert(long sequence, DeliveryRecord record) {
-        DeliveryRecord blocked = deliveries.ordering().blocked(record);
+        boolean waitsAlone = hasConcurrentKeys() && record.status() != DeliveryRecord.Status.READY;
+        DeliveryRecord blocked = waitsAlone ? null : deliveries.ordering().blocked(record);
         if (blocked != null) {
             return with(deliveries.with(sequence, blocked));
         }
@@ -1078,7 +1118,7 @@ public final class QueueState {
      */
     public QueueState yieldToRedriven(long orderingKey) {
         OrderingKeys.Key key = orderingKey == 0 ? null : deliveries.ordering().get(orderingKey);
-        if (key == null || key.redriven().isEmpty()) {
+        if (key == null || key.redriven().isEmpty() || hasConcurrentKeys()) {
             return this;
         }
         DeliveryRecord active = record(key.active());
@@ -1097,21 +1137,28 @@ public final class QueueState {
         return with(deliveries.with(deliveries.ordering().indexed()));
     }
 
-    /** The blocked element that can be leased behind the in-flight ones of an ordering key, or 0 [Q41]. */
+    /** The element that can be leased behind the in-flight ones of an ordering key, or 0 [Q41]. Disregards the key's rate and hold. */
     public long follower(long orderingKey, long now) {
         OrderingKeys.Key key = deliveries.ordering().get(orderingKey);
-        long next = key == null ? 0 : key.next(true);
-        DeliveryRecord record = key == null || next <= key.last() ? null : record(next);
-        return record != null && !record.isDamaged() && record.blockedOnlyFrom() <= now && expiry(next, record) > now
+        long next = key == null ? 0 : ConcurrentKeys.next(this, orderingKey);
+        DeliveryRecord record = key == null || next <= (hasConcurrentKeys() ? 0 : key.last()) ? null : record(next);
+        return record != null && !record.isDamaged() && (record.status() == DeliveryRecord.Status.READY || record.blockedOnlyFrom() <= now) && expiry(next, record) > now
                 ? next
                 : 0;
     }
 
-    /** Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. */
+    /**
+     * Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. Returns this object if there
+     * are none, or if the key is concurrent.
+     */
     public QueueState withoutFollowers(long sequence, DeliveryRecord record) {
         QueueState after = this;
         for (long last = lastUnblocked(record); last > sequence; last = after.lastUnblocked(record)) {
             DeliveryRecord lease = Objects.requireNonNull(after.record(last));
+            if (lease.status() != DeliveryRecord.Status.IN_FLIGHT) { // the key was concurrent [Q60]
+                after = after.taken(last, lease, lease.blocked());
+                continue;
+            }
             lease = lease.lastError().forClient() ? lease.seen() : lease; // [Q45]
             after = after.withHeld(last, lease.ready(lease.attempts() - 1).blocked());
         }
@@ -1120,20 +1167,31 @@ public final class QueueState {
 
     private long lastUnblocked(DeliveryRecord record) {
         OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
-        return key == null ? 0 : key.last();
+        return key == null || hasConcurrentKeys() ? 0 : key.last();
     }
 
-    /** Gives a held element the record with which it waits for its next delivery. It is blocked if it follows another lease [Q41]. */
+    /**
+     * Gives a held element the record with which it waits for its next delivery. It is blocked if it follows another lease [Q41]. In a
+     * concurrent key, it is blocked if it is due, and {@link #unblock} then chooses the ready element.
+     */
     public QueueState requeued(long sequence, DeliveryRecord record) {
         OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
-        if (key != null && key.active() != sequence) {
+        if (key != null && (hasConcurrentKeys() ? record.status() == DeliveryRecord.Status.READY : key.active() != sequence || !key.followers().isEmpty())) {
             return withHeld(sequence, record.blocked());
         }
         return record.status() == DeliveryRecord.Status.READY ? ready(sequence, record) : withHeld(sequence, record);
     }
 
-    /** Activates the next element of each ordering key that has lost its active element [Q27]. */
+    /** Activates the next element of each ordering key that has lost its active element [Q27], or that has a free slot [Q59]. */
     public QueueState unblock(long now, int level) {
+        if (!isFair()) {
+            return withSuccessors(now, level);
+        }
+        QueueState after = withSuccessors(now, level);
+        return Turns.withSharedTurn(after.fairness().changed().isEmpty() ? after : ConcurrentKeys.settle(after, now, level));
+    }
+
+    private QueueState withSuccessors(long now, int level) {
         if (deliveries.ordering().released().isEmpty()) {
             return this;
         }
@@ -1141,25 +1199,23 @@ public final class QueueState {
         QueueState after = with(deliveries.with(deliveries.ordering().withoutReleased()));
         for (long key : deliveries.ordering().released()) {
             long sequence = after.deliveries.ordering().successor(key, redrivenFirst);
-            DeliveryRecord record = after.record(sequence);
-            if (record != null) {
-                long due = record.deadline() == DeliveryRecord.NO_DEADLINE ? now : Math.max(now, record.deadline());
-                // The expiry scan has passed over blocked elements, so an expired one is left to the processing of
-                // deadlines.
-                boolean waits = due > now || expiry(sequence, record) <= now;
-                boolean stopsQueue = level >= ReplayLevels.STRICT_RETRIES
-                        && isStrict()
-                        && due > now
-                        && record.wasDelivered(); // [Q6]
-                DeliveryRecord.Status status =
-                        stopsQueue ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
-                after = waits
-                        ? after.with(after.deliveries.with(sequence, record.waiting(status, due)))
-                        : after.withDueTime(sequence, record, now, level)
-                                .ready(sequence, record.ready(record.attempts()));
-            }
+            after = sequence == 0 ? after : after.activated(sequence, now, level);
         }
         return after;
+    }
+
+    /** Makes a blocked element ready, or lets it wait for its own delay. */
+    QueueState activated(long sequence, long now, int level) {
+        DeliveryRecord record = Objects.requireNonNull(record(sequence));
+        long due = record.deadline() == DeliveryRecord.NO_DEADLINE ? now : Math.max(now, record.deadline());
+        // The expiry scan has passed over blocked elements, so an expired one is left to the processing of deadlines.
+        boolean waits = due > now || expiry(sequence, record) <= now;
+        boolean stopsQueue =
+                level >= ReplayLevels.STRICT_RETRIES && isStrict() && due > now && record.wasDelivered(); // [Q6]
+        DeliveryRecord.Status status = stopsQueue ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
+        return waits
+                ? with(deliveries.with(sequence, record.waiting(status, due)))
+                : withDueTime(sequence, record, now, level).ready(sequence, record.ready(record.attempts()));
     }
 
     /**

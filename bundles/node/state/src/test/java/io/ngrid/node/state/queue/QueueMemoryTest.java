@@ -169,7 +169,7 @@ class QueueMemoryTest {
 
     private static QueueState reloaded(QueueState queue) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new QueueCodec(true).write(new DataOutputStream(bytes), queue);
-        return new QueueCodec(true).read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
+        new QueueCodec(true, true).write(new DataOutputStream(bytes), queue);
+        return new QueueCodec(true, true).read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
     }
 }

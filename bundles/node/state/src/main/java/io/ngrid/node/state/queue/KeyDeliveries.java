@@ -1,0 +1,114 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.node.collect.PackedMap;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.spi.settings.DeliveryRate;
+import java.util.Objects;
+
+/**
+ * Applies {@code key.in.flight.max}, {@code key.rate} and the holds of keys to the state of a queue [Q59]. Keys are hashes, and 0 stands for
+ * none. All times are log times. In a queue that is not fair, nothing is limited.
+ */
+public final class KeyDeliveries {
+    private KeyDeliveries() {}
+
+    /** The time from which a key's rate and hold allow its next delivery. */
+    public static long notBefore(QueueState queue, long key) {
+        return key == 0 || !queue.isFair()
+                ? 0
+                : Math.max(queue.fairness().nextGrant(key), heldUntil(queue, key));
+    }
+
+    /** The same for the key of an element. */
+    public static long notBeforeElement(QueueState queue, long sequence) {
+        DeliveryRecord record = queue.isFair() ? queue.record(sequence) : null;
+        return record == null ? 0 : notBefore(queue, record.orderingKey());
+    }
+
+    /** The end of a key's last hold, or 0. */
+    public static long heldUntil(QueueState queue, long key) {
+        return queue.fairness().rotation().get(key).heldUntil();
+    }
+
+    /** The time from which any ready element may be delivered; 0 if none is ready. */
+    public static long earliest(QueueState queue) {
+        PackedMap<Rotation.Turn> order = queue.fairness().rotation().order();
+        return order.isEmpty() || Turns.sharedCount(queue) > 0 ? 0 : order.aggregate();
+    }
+
+    /** Whether it is a hold, and not the rate, that delays the key with the {@linkplain #earliest earliest} time. */
+    static boolean isEarliestHeld(QueueState queue) {
+        PackedMap<Rotation.Turn> order = queue.fairness().rotation().order();
+        Rotation.Turn turn = Objects.requireNonNull(order.ceiling(0, order.aggregate())).value;
+        return heldUntil(queue, keyOf(queue, turn)) == turn.notBefore();
+    }
+
+    /** The number of elements that the limits of their keys grant at a time. It counts only up to {@code max}, because it visits the keys. */
+    public static long grantable(QueueState queue, long now, long max) {
+        if (!queue.isFair() || queue.available() == 0) {
+            return Math.min(max, queue.available());
+        }
+        PackedMap<Rotation.Turn> order = queue.fairness().rotation().order();
+        long count = Turns.sharedCount(queue);
+        for (Node<Rotation.Turn> turn = order.ceiling(0, now);
+                turn != null && count < max;
+                turn = order.ceiling(turn.key + 1, now)) {
+            count += queue.fairness().isConcurrent() ? grantableOfKey(queue, keyOf(queue, turn.value), now) : 1;
+        }
+        return Math.min(max, count);
+    }
+
+    private static long grantableOfKey(QueueState queue, long key, long now) {
+        Fairness fairness = queue.fairness();
+        OrderingKeys.Key elements = Objects.requireNonNull(queue.deliveries().ordering().get(key));
+        long due = 1L + elements.blocked().size() + elements.redriven().size();
+        long count = Math.min(due, fairness.maxSlots() - fairness.slots().usedBy(key));
+        DeliveryRate rate = fairness.rate();
+        return rate == null ? count : Math.min(count, fairness.grants().of(key).allowed(rate, now));
+    }
+
+    private static long keyOf(QueueState queue, Rotation.Turn turn) {
+        return Objects.requireNonNull(queue.record(turn.sequence())).orderingKey();
+    }
+
+    /** Counts the delivery of an element that has just left the ready or blocked ones, and makes its successor ready if the key allows that. */
+    public static QueueState delivered(QueueState queue, long key, long now, int level) {
+        return queue.isFair() ? queue.with(queue.fairness().granted(key, now)).unblock(now, level) : queue;
+    }
+
+    /** Lets a new lease share the slot of the one that it follows [Q41]. With one slot for each key, it does so anyway. */
+    public static QueueState sharingSlot(QueueState queue, long key, long holder, long follower) {
+        Fairness fairness = queue.fairness();
+        return fairness.isConcurrent()
+                ? queue.with(fairness.with(fairness.slots().sharing(key, holder, follower)))
+                : queue;
+    }
+
+    /** Holds back a key that has elements. An earlier hold that ends later remains. */
+    public static QueueState held(QueueState queue, long key, long until) {
+        return key == 0 || !queue.isFair()
+                ? queue
+                : queue.with(queue.fairness().held(key, Math.max(until, heldUntil(queue, key))));
+    }
+
+    public static QueueState withoutHold(QueueState queue, long key) {
+        return heldUntil(queue, key) == 0 ? queue : queue.with(queue.fairness().held(key, 0));
+    }
+
+    /** The number of keys whose last grant is remembered. */
+    public static int grantCount(QueueState queue) {
+        return queue.fairness().grants().byKey().size();
+    }
+
+    /** When the oldest of those grants is forgotten; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
+    public static long grantsDeadline(QueueState queue) {
+        return queue.fairness().grants().deadline(queue.fairness().rate());
+    }
+
+    /** Forgets up to {@code limit} grants. Their deadline must have passed. */
+    public static QueueState withoutEndedGrants(QueueState queue, long now, int limit) {
+        Fairness fairness = queue.fairness();
+        DeliveryRate rate = Objects.requireNonNull(fairness.rate());
+        return queue.with(fairness.with(fairness.grants().withoutEnded(rate, now, limit)));
+    }
+}

@@ -1,0 +1,145 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.api.OfferOptions;
+import io.ngrid.node.collect.SequenceSet;
+import io.ngrid.node.collect.SequenceTree.Node;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Chooses the elements of one poll or receive from a fair queue [Q58]. The elements without a key have no index. They are the ready ones that
+ * the {@link Rotation} does not list, and are found by counting.
+ */
+public final class Turns {
+    public static final long NONE = Long.MAX_VALUE;
+
+    /** The number of elements with a key that a search passes one at a time, before it counts. */
+    private static final int MAX_STEPS = 8;
+
+    /** For each priority, a lower bound of the ready elements without a key. None becomes ready during a poll or receive. */
+    private final long[] sharedFrom = new long[OfferOptions.MAX_PRIORITY + 1];
+
+    /** The element whose turn it is at a log time, or {@link #NONE}. */
+    public long next(QueueState queue, long now) {
+        Rotation rotation = queue.fairness().rotation();
+        Node<Rotation.Turn> first = rotation.order().ceiling(0, now);
+        int priority = sharedPriority(queue);
+        long next = NONE;
+        if (priority >= 0 && (first == null || Rotation.place(priority, rotation.sharedTurn()) < first.key)) {
+            next = sharedFrom(queue, priority, sharedFrom[priority]);
+            sharedFrom[priority] = next;
+        } else if (first != null) {
+            next = first.value.sequence();
+        }
+        // The next entry removes an expired element that the limit on transitions has left [Q39].
+        return next == NONE || queue.deliverable(List.of(next), now).isEmpty() ? NONE : next;
+    }
+
+    /** Ends the turn of an element's key, or of the elements without one. The caller must then remove the element from the ready ones. */
+    public static QueueState served(QueueState queue, long key) {
+        return queue.with(queue.fairness().served(key));
+    }
+
+    /** The number of ready elements without a key. */
+    static long sharedCount(QueueState queue) {
+        return queue.size() - queue.fairness().rotation().order().size();
+    }
+
+    /** Gives the elements without a key a turn if one has become ready, and takes it away if none is left. */
+    static QueueState withSharedTurn(QueueState queue) {
+        Rotation rotation = queue.fairness().rotation();
+        boolean ready = sharedCount(queue) > 0;
+        return ready == (rotation.sharedTurn() != 0)
+                ? queue
+                : queue.with(queue.fairness().with(rotation.withSharedTurn(ready)));
+    }
+
+    /**
+     * Up to {@code max} ready elements in the order of their turns, from a zero-based position on. Within a priority, the elements without a key
+     * follow all others, except the first. Disregards rates and holds.
+     */
+    static List<Long> inOrder(QueueState queue, long position, int max) {
+        List<Long> found = new ArrayList<>();
+        long skip = position;
+        for (int priority = OfferOptions.MAX_PRIORITY; priority >= 0 && found.size() < max; priority--) {
+            long count = queue.readyCount(priority);
+            if (skip < count) {
+                addInOrder(queue, priority, skip, max, found);
+            }
+            skip = Math.max(0, skip - count);
+        }
+        return found;
+    }
+
+    private static void addInOrder(QueueState queue, int priority, long position, int max, List<Long> found) {
+        Rotation rotation = queue.fairness().rotation();
+        long keyed = rotation.keyed().get(priority).count();
+        long shared = queue.readyCount(priority) - keyed;
+        long sharedPlace = shared > 0 ? Rotation.place(priority, rotation.sharedTurn()) : NONE;
+        Iterator<Node<Rotation.Turn>> turns = rotation.order().from(Rotation.place(priority, 0));
+        long sharedListed = position > keyed ? 1 : 0;
+        long listed = position > keyed ? keyed + 1 : 0;
+        while (listed < keyed + sharedListed && found.size() < max) {
+            Node<Rotation.Turn> turn = turns.next();
+            if (sharedListed == 0 && sharedPlace < turn.key) {
+                sharedListed = 1;
+                if (listed++ >= position) {
+                    found.add(sharedAt(queue, priority, 0));
+                }
+            }
+            if (listed++ >= position && found.size() < max) {
+                found.add(turn.value.sequence());
+            }
+        }
+        long rank = Math.max(sharedListed, position - keyed);
+        for (long next = rank < shared ? sharedAt(queue, priority, rank) : NONE;
+                next != NONE && found.size() < max;
+                next = sharedFrom(queue, priority, next + 1)) {
+            found.add(next);
+        }
+    }
+
+    /** The highest priority of a ready element without a key; -1 if there is none. */
+    private static int sharedPriority(QueueState queue) {
+        List<SequenceSet> keyed = queue.fairness().rotation().keyed();
+        int priority = sharedCount(queue) > 0 ? OfferOptions.MAX_PRIORITY : -1;
+        while (priority >= 0 && queue.readyCount(priority) == keyed.get(priority).count()) {
+            priority--;
+        }
+        return priority;
+    }
+
+    /** The lowest ready element without a key at or above a sequence, among those of one priority; {@link #NONE} if there is none. */
+    private static long sharedFrom(QueueState queue, int priority, long sequence) {
+        SequenceSet keyed = queue.fairness().rotation().keyed().get(priority);
+        long next = queue.readyWithPriority(priority, sequence);
+        for (int steps = 0; next != NONE && keyed.contains(next); steps++) {
+            if (steps == MAX_STEPS) {
+                return sharedAt(queue, priority, sharedBelow(queue, priority, next));
+            }
+            next = queue.readyWithPriority(priority, next + 1);
+        }
+        return next;
+    }
+
+    /** The same element by its zero-based position. */
+    private static long sharedAt(QueueState queue, int priority, long position) {
+        long low = 0;
+        long high = queue.tail();
+        while (low < high) { // finds the highest sequence with at most that many below it
+            long middle = high - (high - low) / 2;
+            if (sharedBelow(queue, priority, middle) <= position) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low == queue.tail() ? NONE : low;
+    }
+
+    private static long sharedBelow(QueueState queue, int priority, long sequence) {
+        return queue.readyBelow(priority, sequence)
+                - queue.fairness().rotation().keyed().get(priority).countBelow(sequence);
+    }
+}
