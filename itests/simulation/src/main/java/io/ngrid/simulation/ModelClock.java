@@ -17,6 +17,9 @@ final class ModelClock {
     /** Whether a late call excuses an expired lease [Q45]. */
     boolean excusesExpiries;
 
+    /** Whether a grant of a rate keeps its place when it is late by more than the tolerance [Q56]. */
+    boolean makesUpLateGrants;
+
     private long now;
     private Grace leases = Grace.NONE;
     private Grace timers = Grace.NONE;

@@ -3,39 +3,47 @@ package io.ngrid.simulation;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What [Q56] requires of one queue. It follows the schedule one grant at a time, and also counts the grants of the last period. */
 final class ModelLimits {
     private static final long MILLI = 1_000_000;
 
-    /** The log times of the grants under the current rate. */
-    private final List<Long> history = new ArrayList<>();
+    /** The number of windows of the schedule for which a lateness is remembered. */
+    private static final int WINDOWS = 8;
 
+    /** Empty until a grant at feature level 15. */
+    private final NavigableMap<Long, Long> latenessByWindow = new TreeMap<>();
+
+    private GrantHistory history = new GrantHistory();
     private @Nullable DeliveryRate rate;
     private @Nullable Long maxInFlight;
     private @Nullable Long scheduled;
 
+    /** The number of windows that the schedule has passed. Their length changes with the rate. */
+    private long windows;
+
     ModelLimits copy() {
         ModelLimits copy = new ModelLimits();
-        copy.history.addAll(history);
+        copy.latenessByWindow.putAll(latenessByWindow);
+        copy.history = history.copy();
         copy.rate = rate;
         copy.maxInFlight = maxInFlight;
         copy.scheduled = scheduled;
+        copy.windows = windows;
         return copy;
     }
 
     void define(DeliverySettings settings) {
-        DeliveryRate changed = Settings.DELIVERY_RATE.get(settings);
-        if (!Objects.equals(changed, rate)) {
-            history.clear();
+        rate = Settings.DELIVERY_RATE.get(settings);
+        history.define(rate);
+        if (rate == null) {
+            scheduled = null;
+            latenessByWindow.clear();
         }
-        rate = changed;
-        scheduled = changed == null ? null : scheduled;
         maxInFlight = Settings.IN_FLIGHT_MAX.get(settings);
     }
 
@@ -49,10 +57,9 @@ final class ModelLimits {
 
     /** The number of the wanted grants that the rate allows now. */
     int grants(int wanted, long now, Set<MessagingCase> cases) {
-        Long last = scheduled;
-        for (int count = 0; rate != null && count < wanted; count++) {
-            last = after(rate, last, now);
-            if (last > now) {
+        DeliveryRate limit = rate;
+        for (int count = 0; limit != null && count < wanted; count++) {
+            if (place(limit, count, now) > now) {
                 cases.add(MessagingCase.RATE_REACHED);
                 return count;
             }
@@ -60,21 +67,47 @@ final class ModelLimits {
         return wanted;
     }
 
-    void granted(int count, long now) {
+    void granted(int count, ModelClock clock) {
         DeliveryRate limit = rate;
-        for (int i = 0; limit != null && i < count; i++) {
-            scheduled = after(limit, scheduled, now);
-            history.removeIf(time -> time < now - limit.period().toNanos());
-            history.add(now);
-            if (history.size() > limit.count()) {
-                throw new IllegalStateException("[Q56] the schedule of " + limit + " has granted " + history);
+        if (limit == null || count == 0) {
+            return;
+        }
+        long now = clock.now();
+        long late = lateness(limit, now - place(limit, 0, now));
+        long last = place(limit, count - 1, now);
+        if (clock.makesUpLateGrants) {
+            long window = (limit.period().toNanos() + GrantHistory.MAX_LATENESS_NANOS) / (WINDOWS - 1) + 1;
+            windows += scheduled == null ? 0 : last / window - scheduled / window;
+            latenessByWindow.merge(windows, late, Math::max);
+            latenessByWindow.headMap(windows - WINDOWS, true).clear();
+        }
+        scheduled = last;
+        for (int i = 0; i < count; i++) {
+            if (!history.add(now)) {
+                throw new IllegalStateException("[Q56] " + history);
             }
         }
     }
 
-    private static long after(DeliveryRate rate, @Nullable Long last, long now) {
-        long period = rate.period().toNanos();
-        long tolerance = Math.max(10 * MILLI, 20 * MILLI - period / rate.count());
-        return Math.max(last == null ? 1 : last + (period + tolerance) / rate.count() + 1, now - tolerance);
+    /** The place of a grant of the current call, by its zero-based position. */
+    private long place(DeliveryRate limit, int position, long now) {
+        long due = scheduled == null ? 1 : scheduled + interval(limit, 0);
+        boolean keepsPlace = !latenessByWindow.isEmpty() && now - due <= GrantHistory.MAX_LATENESS_NANOS;
+        long first = keepsPlace ? due : Math.max(due, now - tolerance(limit));
+        return first + position * interval(limit, lateness(limit, now - first));
+    }
+
+    private long interval(DeliveryRate limit, long lateness) {
+        long greatest = latenessByWindow.values().stream().reduce(Math.max(tolerance(limit), lateness), Math::max);
+        return (limit.period().toNanos() + greatest) / limit.count() + 1;
+    }
+
+    /** A lateness beyond the tolerance counts in whole milliseconds. */
+    private static long lateness(DeliveryRate limit, long nanos) {
+        return nanos <= tolerance(limit) ? 0 : (nanos + MILLI - 1) / MILLI * MILLI;
+    }
+
+    private static long tolerance(DeliveryRate limit) {
+        return Math.max(10 * MILLI, 20 * MILLI - limit.period().toNanos() / limit.count());
     }
 }

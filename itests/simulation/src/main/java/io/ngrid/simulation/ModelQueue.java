@@ -218,7 +218,7 @@ final class ModelQueue {
 
     Result poll(int max) {
         List<ModelElement> taken = next(limits.grants(max, clock.now(), cases));
-        limits.granted(taken.size(), clock.now());
+        limits.granted(taken.size(), clock);
         taken.forEach(this::remove);
         return new Result.Polled(created, sequences(taken));
     }
@@ -309,7 +309,7 @@ final class ModelQueue {
     }
 
     private Result received(List<ModelElement> leased) {
-        limits.granted(leased.size(), clock.now());
+        limits.granted(leased.size(), clock);
         List<Long> attempts = leased.stream()
                 .map(element -> element.forClient
                         ? AttemptCount.of(element.attempts, element.losses, element.redriven)

@@ -37,18 +37,18 @@ class LimitMutantsTest {
                             "261",
                             "a receive uses no grant",
                             STATE + "Receives.java",
-                            "DeliveryLimits.granted(after, sequences.size(), now)",
+                            "DeliveryLimits.granted(after, sequences.size(), now, execution.level())",
                             "after"),
                     SEEDS),
             new MutationCase(
-                    Mutant.of("262", "idle time saves allowance", LIMITS, "lastGrant(), demand)", "lastGrant(), 0)"),
+                    Mutant.of("262", "idle time saves allowance", STATE + "queue/Grants.java", "Math.max(due, demand - rate.toleranceNanos())", "due"),
                     TEST + "idleTimeAndPausesSaveNoAllowance"),
             new MutationCase(
                     Mutant.of(
                             "263",
                             "a checkpoint omits the last grant",
                             STATE + "queue/QueueCodec.java",
-                            "block.varint(deliveries.lastGrant())",
+                            "block.varint(deliveries.grants().place())",
                             "block.varint(0)"),
                     TEST + "restartOfAllNodesKeepsTheSchedule"),
             new MutationCase(
