@@ -184,7 +184,7 @@ class SettingsTest {
     void everyComponentOfTheApiIsDeclared() {
         // Apart from their settings, the records hold a name, the delivery settings and the options.
         assertThat(Settings.QUEUE.all())
-                .filteredOn(setting -> !setting.isByKey())
+                .filteredOn(setting -> !setting.isByKey() || setting.type() == DeliveryOrder.class)
                 .hasSize(QueueSettings.class.getRecordComponents().length
                         - 3
                         + DeliverySettings.class.getRecordComponents().length);

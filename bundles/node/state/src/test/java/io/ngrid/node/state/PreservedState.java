@@ -34,6 +34,7 @@ import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.queue.QueueState;
@@ -367,8 +368,9 @@ final class PreservedState {
             same(
                     "DeliverySettings.options",
                     s -> keyed(s).settings().deliveries().options(),
-                    "{dead.letters.max=5, delivery.rate=1/30h, in.flight.max=9, redelivery.delay.first=1500ms}"),
-            new Row("DeliveryState.lastGrant", s -> left(s, DeliveryLimits.nextGrant(keyed(s), s.time())), 17, 0),
+                    "{dead.letters.max=5, delivery.rate=1/30h, in.flight.max=9, key.rate=1/25h, order=fair, redelivery.delay.first=1500ms}"),
+            new Row("DeliveryState.grants", s -> left(s, DeliveryLimits.nextGrant(keyed(s), s.time())), 17, 0),
+            new Row("DeliveryState.fairness", s -> left(s, Math.max(s.time(), KeyDeliveries.notBefore(keyed(s), hash("a")))), 12, 0),
             same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
             same("DedupKeys.byAge", s -> keyed(s).dedupKeyCount(), 2),
             same("DedupKeys.byAge", s -> List.copyOf(keyTimes(s).keySet()), List.of(OLD_KEY, YOUNG_KEY)),
@@ -523,6 +525,8 @@ final class PreservedState {
                         .withOption("dead.letters.max", "5")
                         .withOption("delivery.rate", "1/30h")
                         .withOption("in.flight.max", "9")
+                        .withOption("key.rate", "1/25h")
+                        .withOption("order", "fair")
                         .withOption("redelivery.delay.first", "1500ms")
                         .withPolicy("k*/ü"))));
         for (int i = 0; i < 6; i++) {

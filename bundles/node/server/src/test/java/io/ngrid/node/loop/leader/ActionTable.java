@@ -487,6 +487,7 @@ final class ActionTable {
                     "declare-map",
                     15,
                     new DeclarationAction.DeclareMap(EXPIRING, new Declaration("n", DIGEST, List.of("ttl")))),
+            row("release-key", 15, new DeliveryAction.Release(IN_FLIGHT, MINUTE)),
             row("restore-declarations", 15, new DeclarationAction.Restore(true, "m", DECLARED)));
 
     /** Names the ready element 3. */
