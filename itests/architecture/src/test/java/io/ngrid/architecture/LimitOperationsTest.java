@@ -207,6 +207,7 @@ class LimitOperationsTest {
         queue.receive(5, Duration.ZERO, HOUR).forEach(delivery -> delivery.reject("invalid"));
         set("orders", RATE, "1/1d");
         set("orders", IN_FLIGHT, "1");
+        run("ngrid:queue-set --order fair --setting 'key.rate=2/1h' --setting 'key.in.flight.max=3' orders");
         Path backup = directory.resolve("backup");
         Path export = directory.resolve("export.jsonl");
         run("ngrid:backup '" + backup + "'");
@@ -245,7 +246,7 @@ class LimitOperationsTest {
         DistributedQueue<String> queue = node.queue(name, Codecs.string());
         assertThat(queue.size()).isEqualTo(495);
         assertThat(queue.deadLetters(0, 10)).hasSize(5);
-        assertThat(options(name)).isEqualTo(Map.of(RATE, "1/1d", IN_FLIGHT, "1"));
+        assertThat(options(name)).isEqualTo(Map.of(RATE, "1/1d", IN_FLIGHT, "1", "order", "fair", "key.rate", "2/1h", "key.in.flight.max", "3"));
         assertThat(queue.pollBatch(10)).containsExactly("5");
     }
 
