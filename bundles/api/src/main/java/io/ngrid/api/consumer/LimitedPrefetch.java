@@ -13,8 +13,10 @@ public final class LimitedPrefetch {
         NONE,
         /** The queue has only {@code in.flight.max}. */
         IN_FLIGHT,
-        /** The queue has {@code delivery.rate}. */
-        RATE
+        /** The queue has only {@code delivery.rate}. */
+        RATE,
+        /** The queue has both limits. */
+        BOTH
     }
 
     private static final double HORIZON_NANOS = AutoPrefetch.HORIZON_NANOS;
@@ -47,14 +49,14 @@ public final class LimitedPrefetch {
      * @param nowNanos a monotonic time
      */
     public void finished(long nowNanos) {
-        if (limit == Limit.RATE) {
+        if (limit == Limit.RATE || limit == Limit.BOTH) {
             share = shareAt(nowNanos) + 1;
             lastNanos = nowNanos;
         }
     }
 
     /**
-     * Returns the most elements that may wait for the application.
+     * Returns the most elements that may wait for the application, unless {@link #forbidsPrefetch} applies.
      *
      * @param nowNanos a monotonic time
      * @return at least 1; {@link Integer#MAX_VALUE} without a limit
@@ -63,7 +65,7 @@ public final class LimitedPrefetch {
         return switch (limit) {
             case NONE -> Integer.MAX_VALUE;
             case IN_FLIGHT -> 1;
-            case RATE -> Math.max(1, (int) shareAt(nowNanos));
+            case RATE, BOTH -> Math.max(1, (int) shareAt(nowNanos));
         };
     }
 
@@ -74,6 +76,16 @@ public final class LimitedPrefetch {
      */
     public boolean isLimited() {
         return limit != Limit.NONE;
+    }
+
+    /**
+     * Returns whether a consumer that knows when its application is busy must prefetch nothing.
+     *
+     * @return true if the queue has {@code in.flight.max}, where each prefetched element would keep another handler idle
+     * @since 1.12
+     */
+    public boolean forbidsPrefetch() {
+        return limit == Limit.IN_FLIGHT || limit == Limit.BOTH;
     }
 
     private double shareAt(long nowNanos) {

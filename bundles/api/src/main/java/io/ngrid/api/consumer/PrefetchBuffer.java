@@ -26,6 +26,7 @@ final class PrefetchBuffer<T> {
     private final LimitedPrefetch limited = new LimitedPrefetch();
     private volatile boolean isQueueLimited;
     private int idleWorkers;
+    private boolean hasStartedAny;
     private @Nullable Thread receiver;
     private boolean suspended;
     private boolean paused;
@@ -126,18 +127,30 @@ final class PrefetchBuffer<T> {
     }
 
     private int limit() {
+        if (limited.forbidsPrefetch()) {
+            return 0;
+        }
         int wanted = auto == null ? prefetch : auto.limit();
         return isQueueLimited ? Math.min(wanted, limited.max(System.nanoTime())) : wanted;
     }
 
-    /**
-     * Called with the limit that the queue had at the latest receive. Returns how many elements of that receive the consumer may keep, because
-     * it was sized without a limit if that is new. A rate has already bounded the batch, and a release would waste its grants.
-     */
-    synchronized int setQueueLimit(LimitedPrefetch.Limit limit) {
-        boolean isNew = limited.set(limit);
+    /** Called with the limit that the queue had at the latest receive. */
+    synchronized void setQueueLimit(LimitedPrefetch.Limit limit) {
+        boolean wasForbidden = limited.forbidsPrefetch();
+        limited.set(limit);
         isQueueLimited = limited.isLimited();
-        return isNew ? Math.max(1, demand()) : Integer.MAX_VALUE;
+        if (wasForbidden && !limited.forbidsPrefetch()) {
+            wakeReceiver();
+        }
+    }
+
+    /**
+     * Returns how many elements of the latest receive the consumer may keep, because that receive may have been sized before the queue's limit was
+     * known. A rate alone has already bounded the batch, and a release would waste its grants.
+     */
+    synchronized int room() {
+        // The first receive can return before any worker thread has begun to wait.
+        return limited.forbidsPrefetch() ? Math.max(hasStartedAny || !isEmpty() ? 0 : 1, demand()) : Integer.MAX_VALUE;
     }
 
     /** Called when a worker has finished the element that it started at the given {@link System#nanoTime}. */
@@ -157,7 +170,8 @@ final class PrefetchBuffer<T> {
     synchronized boolean mayBypass() {
         return isAccepting()
                 && repeated.isEmpty()
-                && (auto == null ? prefetch == 0 : buffered.isEmpty() && !receiving && !releasing && limit() == 0);
+                && ((auto == null && prefetch == 0)
+                        || (buffered.isEmpty() && !receiving && !releasing && limit() == 0));
     }
 
     /** With automatic prefetch, passes all buffered elements to {@code release} if the oldest has waited too long. */
@@ -223,6 +237,7 @@ final class PrefetchBuffer<T> {
             while (!closed && isEmpty()) {
                 wait();
             }
+            hasStartedAny = true;
             return repeated.isEmpty() ? buffered.poll() : repeated.poll();
         } finally {
             idleWorkers--;

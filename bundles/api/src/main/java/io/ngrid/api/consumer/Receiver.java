@@ -100,9 +100,7 @@ record Receiver<E>(
         List<HeldDelivery<E>> held = received.elements();
         try {
             List<HeldBatch<E>> all = HeldBatch.split(held, batches.max());
-            int kept = !held.isEmpty() && held.get(0).delivery() instanceof WorkerDelivery own
-                    ? Math.min(all.size(), buffer.setQueueLimit(own.queueLimit()))
-                    : all.size();
+            int kept = Math.min(all.size(), buffer.room());
             // Full batches do not wait for the last one.
             int full = kept < all.size() ? kept : held.size() / batches.max();
             long bytes = settings.autoPrefetch() ? bytes(thread, received) : 0;
@@ -274,6 +272,9 @@ record Receiver<E>(
                 if (delivery instanceof WorkerDelivery) { // only these learn of the call of the listener
                     delivery.reportHolder("", false);
                 }
+            }
+            if (!received.isEmpty() && received.get(0) instanceof WorkerDelivery own) {
+                buffer.setQueueLimit(own.queueLimit());
             }
             int usable = aborted ? 0 : order.usable(held.size(), wanted);
             if (usable < held.size()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.api.BatchListener;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
@@ -30,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of docs/java/delivery-limits.md, with manual time [Q56]. */
@@ -46,6 +49,7 @@ class LimitedQueueTest {
     private static final String RATE = "delivery.rate";
     private static final String IN_FLIGHT = "in.flight.max";
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration HANG = Duration.ofMinutes(1);
 
     /** A little more than the interval of the rate {@code 1/1m}. */
     private static final Duration INTERVAL = Duration.ofSeconds(61);
@@ -227,27 +231,100 @@ class LimitedQueueTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "100", "auto"})
-    void aWorkerPrefetchesAtMostOneElement(String prefetch) throws InterruptedException {
-        DistributedQueue<String> queue = queue(IN_FLIGHT, "50", 100);
-        assertPrefetchesAtMostOne(queue, prefetch, 0);
+    @CsvSource({"0, 0", "100, 0", "auto, 0", "100, 60", "auto, 60"})
+    void aBusyWorkerLeavesTheOtherPlaceFree(String prefetch, int finished) throws InterruptedException {
+        DistributedQueue<String> queue = queue(IN_FLIGHT, "2", 100);
+        assertLeavesAPlaceFree(queue, prefetching(prefetch), finished);
+    }
+
+    @Test
+    void aBusyWorkerLeavesTheOtherPlaceFreeWithARateToo() throws InterruptedException {
+        DistributedQueue<String> queue = queue(IN_FLIGHT, "2", 100);
+        change(queue, RATE, "1000000/1s");
+        assertLeavesAPlaceFree(queue, prefetching("100"), 60);
+    }
+
+    /** The handler finishes some elements, and then blocks. A second worker must be able to handle all later ones. */
+    private void assertLeavesAPlaceFree(DistributedQueue<String> queue, ConsumerSettings settings, int finished)
+            throws InterruptedException {
+        CountDownLatch blocked = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
+        QueueConsumer worker = queue.consume(settings, element -> {
+            if (Integer.parseInt(element) >= finished) {
+                blocked.countDown();
+                end.await();
+            }
+        });
+        try {
+            blocked.await();
+            try (QueueConsumer second = queue.consume(ConsumerSettings.DEFAULT, seen::add)) {
+                await().atMost(HANG).until(() -> seen.contains("99"));
+            }
+            assertThat(seen).isEqualTo(numbers(100).subList(finished + 1, 100));
+        } finally {
+            end.countDown();
+            worker.close();
+        }
+    }
+
+    @Test
+    void aBusyBatchWorkerLeavesTheOtherPlacesFree() throws InterruptedException {
+        DistributedQueue<String> queue = queue(IN_FLIGHT, "6", 100);
+        CountDownLatch blocked = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
+        BatchListener<String> listener = batch -> {
+            blocked.countDown();
+            end.await();
+        };
+        QueueConsumer worker = queue.consume(prefetching("100").withBatch(3, Duration.ZERO), listener);
+        try {
+            blocked.await();
+            try (QueueConsumer second = queue.consume(ConsumerSettings.DEFAULT, seen::add)) {
+                await().atMost(HANG).until(() -> seen.contains("99"));
+            }
+            assertThat(seen).isEqualTo(numbers(100).subList(3, 100));
+        } finally {
+            end.countDown();
+            worker.close();
+        }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"100", "auto"})
-    void aFastWorkerPrefetchesAtMostOneElement(String prefetch) throws InterruptedException {
-        DistributedQueue<String> queue = queue(IN_FLIGHT, "50", 200);
-        assertPrefetchesAtMostOne(queue, prefetch, 60);
+    void aWorkerPrefetchesAgainOnceTheLimitIsRemoved(String prefetch) {
+        DistributedQueue<String> queue = queue(IN_FLIGHT, "2", 500);
+        AtomicInteger mostInFlight = new AtomicInteger();
+        try (QueueConsumer worker = queue.consume(prefetching(prefetch), element -> {
+            if (element.equals("20")) {
+                change(queue, IN_FLIGHT, null);
+            } else if (element.endsWith("0")) {
+                mostInFlight.accumulateAndGet(inFlight(queue), Math::max);
+            }
+        })) {
+            await().atMost(HANG).until(() -> mostInFlight.get() > 2);
+        }
     }
 
     @Test
     void aNewWorkerPrefetchesAtMostOneElementOfAHighRate() throws InterruptedException {
         DistributedQueue<String> queue = queue(RATE, "5000/1s", 100);
-        assertPrefetchesAtMostOne(queue, "100", 0);
+        BlockingQueue<String> blocked = new LinkedBlockingQueue<>();
+        CountDownLatch end = new CountDownLatch(1);
+        QueueConsumer worker = queue.consume(prefetching("100"), element -> {
+            blocked.add(element);
+            end.await();
+        });
+        try {
+            blocked.take();
+            assertThat(inFlight(queue)).isLessThanOrEqualTo(2);
+        } finally {
+            end.countDown();
+            worker.close();
+        }
     }
 
     @Test
-    void aRunningWorkerPrefetchesAtMostOneElementOnceTheQueueHasALimit() throws InterruptedException {
+    void aRunningWorkerPrefetchesNothingOnceTheQueueHasALimit() throws InterruptedException {
         DistributedQueue<String> queue = queue(IN_FLIGHT, null, 1);
         BlockingQueue<String> begun = new LinkedBlockingQueue<>();
         CountDownLatch end = new CountDownLatch(1);
@@ -263,33 +340,9 @@ class LimitedQueueTest {
             queue.addAll(Collections.nCopies(100, "later"));
             assertThat(begun.take()).isEqualTo("later");
 
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(inFlight(queue)).isLessThanOrEqualTo(2));
-        } finally {
-            end.countDown();
-            worker.close();
-        }
-    }
-
-    /** The handler finishes some elements, and then blocks. */
-    private static void assertPrefetchesAtMostOne(DistributedQueue<String> queue, String prefetch, int finished)
-            throws InterruptedException {
-        BlockingQueue<String> blocked = new LinkedBlockingQueue<>();
-        CountDownLatch end = new CountDownLatch(1);
-        QueueConsumer worker = queue.consume(prefetching(prefetch), element -> {
-            if (Integer.parseInt(element) >= finished) {
-                blocked.add(element);
-                end.await();
+            try (QueueConsumer second = queue.consume(ConsumerSettings.DEFAULT, seen::add)) {
+                await().atMost(HANG).until(() -> seen.size() == 99);
             }
-        });
-        try {
-            long current = Long.parseLong(blocked.take());
-            assertThat(queue.admin()
-                            .list(ElementState.IN_FLIGHT, 0, QueueAdmin.MAX_PAGE)
-                            .elements())
-                    .filteredOn(element -> Long.parseLong(element.element()) > current)
-                    .extracting(QueueElement::element)
-                    .hasSizeLessThanOrEqualTo(1);
         } finally {
             end.countDown();
             worker.close();

@@ -226,8 +226,12 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         QueueState queue = replica();
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return LimitedPrefetch.Limit.NONE;
+        } else if (DeliveryLimits.rate(queue) == null) {
+            return LimitedPrefetch.Limit.IN_FLIGHT;
         }
-        return DeliveryLimits.rate(queue) == null ? LimitedPrefetch.Limit.IN_FLIGHT : LimitedPrefetch.Limit.RATE;
+        return ExpectedElements.limitsInFlight(client.state(), id.queue())
+                ? LimitedPrefetch.Limit.BOTH
+                : LimitedPrefetch.Limit.RATE;
     }
 
     /** The queue as this node has applied it. */
