@@ -4,6 +4,7 @@ import static io.ngrid.tracing.TracedNode.count;
 import static io.ngrid.tracing.TracedNode.error;
 import static io.ngrid.tracing.TracedNode.links;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.BatchListener;
@@ -32,6 +33,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsumersTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -134,8 +137,9 @@ class ConsumersTest {
         assertThat(error(traced.span("process orders"))).isEqualTo("dead_letter");
     }
 
-    @Test
-    void anUndecodableElementIsAnErrorInItsTrace() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"receive", "poll", "pollAsync", "drainTo"})
+    void anUndecodableElementIsAnErrorInItsTrace(String call) throws Exception {
         orders.add("tea");
         Codec<String> broken = new Codec<>() {
             @Override
@@ -153,8 +157,14 @@ class ConsumersTest {
                 throw new CodecException("the class is missing");
             }
         };
-        assertThat(traced.grid.node().queue("orders", broken).receive(Duration.ZERO, MINUTE))
-                .isEmpty();
+        DistributedQueue<String> queue = traced.grid.node().queue("orders", broken);
+        switch (call) {
+            case "receive" -> assertThat(queue.receive(Duration.ZERO, MINUTE)).isEmpty();
+            case "poll" -> assertThatThrownBy(queue::poll).isInstanceOf(CodecException.class);
+            case "pollAsync" -> assertThatThrownBy(queue.pollAsync()::get).hasCauseInstanceOf(CodecException.class);
+            default ->
+                assertThatThrownBy(() -> queue.drainTo(new ArrayList<>())).isInstanceOf(CodecException.class);
+        }
 
         SpanData span = traced.span("process orders");
         assertThat(error(span)).isEqualTo(CodecException.class.getName());

@@ -635,6 +635,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                 }
             } catch (CodecException e) {
                 batch.undecodable().add(new DeadLetters.Letter(body, e));
+                // A poll does not learn of earlier attempts.
+                ReceiveTrace.undecodable(name, sequences.get(i), 1, Envelope.of(body), e);
             }
         }
         return batch;
