@@ -85,7 +85,7 @@ class DeliveryLimitsIT {
     }
 
     /**
-     * Answers a call only if the queue can deliver no more. An element that a busy consumer has prefetched is in flight without a call, so fewer
+     * Answers a call only if the queue can deliver no more. An element is also in flight before and after its call, so fewer
      * calls than the limit may be open.
      */
     private void answerAtTheLimit(QuotaServer server) throws IOException {

@@ -209,6 +209,9 @@ final class Dispatcher {
         }
         awaitSocket();
         watchDrain();
+        if (link.isDraining() && window.demand() == 0) {
+            drained(); // the client already has the only message that it may get
+        }
         if (link.isDraining() && !paused.getAsBoolean() && idleDrain.findsNothingWhileWaiting()) {
             drained();
             awaitCredit();
@@ -442,6 +445,7 @@ final class Dispatcher {
         if (keepsOnlyOne) {
             credit = Math.min(1, credit);
         }
+        credit = Math.min(credit, window.demand()); // the read may have been sized before the limit was known
         Set<String> returnedGroups = new HashSet<>();
         for (ReadResult.Item item : batch.items()) {
             if (item.delivery() == null) {
@@ -461,6 +465,7 @@ final class Dispatcher {
             } else {
                 credit--;
                 lease.alone = leases.untaken() == 1;
+                lease.onDemand = window.isOnDemand();
                 lease.expiryMillis = item.message().expiryMillis();
                 bytes += item.message().size();
                 taken = deliver(item.message(), lease, taken);

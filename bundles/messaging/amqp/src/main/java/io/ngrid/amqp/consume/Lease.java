@@ -35,6 +35,9 @@ final class Lease {
     /** Whether the message was sent while the consumer held nothing else. */
     boolean alone;
 
+    /** Whether the client must ask for the next message; see {@link PrefetchWindow#isOnDemand}. */
+    boolean onDemand;
+
     /** See {@link io.ngrid.amqp.message.Message#expiryMillis}. */
     long expiryMillis;
 

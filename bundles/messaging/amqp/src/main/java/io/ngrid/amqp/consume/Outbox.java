@@ -72,7 +72,7 @@ final class Outbox {
             return;
         }
         OutgoingDelivery delivery = link.next();
-        delivery.setTag(ByteBuffer.allocate(Long.BYTES).putLong(++tag).array());
+        delivery.setTag(nextTag(lease != null && lease.onDemand));
         if (lease != null) {
             lease.withClient = true;
             delivery.setLinkedResource(lease);
@@ -82,6 +82,13 @@ final class Outbox {
         rest = ProtonBufferAllocator.defaultAllocator().copy(entry.message().bytes());
         restSize = entry.message().size();
         client.count(ClientGateway.Counter.MESSAGES_OUT, 1);
+    }
+
+    /** A further byte marks a message on demand. Unlike a link property, a tag can follow a change of the queue's limits. */
+    private byte[] nextTag(boolean onDemand) {
+        return ByteBuffer.allocate(Long.BYTES + (onDemand ? 1 : 0))
+                .putLong(++tag)
+                .array();
     }
 
     /** Returns the leased messages that have not begun to be written to their queue. */

@@ -259,11 +259,21 @@ final class PrefetchWindow {
         return limited.set(limit);
     }
 
+    /** Whether the consumer must get each message only when its application is ready for it. Only NGrid's factory can ensure that. */
+    boolean isOnDemand() {
+        return paced && dialect == Dialect.NGRID_JMS && limited.forbidsPrefetch();
+    }
+
+    /** Returns how many messages a consumer that gets them on demand still lacks. Any other consumer has no such bound. */
+    int demand() {
+        return isOnDemand() ? Math.max(0, 1 - held.untaken()) : Integer.MAX_VALUE;
+    }
+
     /** Returns how many messages may be read now. */
     int room(boolean draining) {
         int room = roomInWindow(draining);
-        if (!limited.isLimited()) {
-            return room;
+        if (!limited.isLimited() || isOnDemand()) {
+            return Math.min(room, demand());
         }
         // One message is the application's current one, and the others are prefetched.
         int withinLimit = 1 + limited.max(loop.nanoTime()) - inUse();

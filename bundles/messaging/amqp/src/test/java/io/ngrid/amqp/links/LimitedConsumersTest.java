@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** JMS consumers of queues with {@code delivery.rate} or {@code in.flight.max} [Q56], with the clients' default settings. */
 @Tag("jms")
@@ -324,6 +327,165 @@ class LimitedConsumersTest extends LinksFixture {
     }
 
     @ParameterizedTest
+    @MethodSource("modes")
+    void aBusyListenerOfTheFactoryPrefetchesNothing(int mode) throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "2", 20);
+        Session session = connect(Client.NGRID, 2).createSession(mode);
+        BlockingQueue<Message> blocked = new LinkedBlockingQueue<>();
+        Semaphore finish = new Semaphore(5);
+        try {
+            consumer(session).setMessageListener(message -> {
+                if (!finish.tryAcquire()) {
+                    blocked.add(message);
+                    finish.acquireUninterruptibly();
+                }
+                complete(session, message);
+            });
+            assertThat(text(blocked.take())).isEqualTo("5");
+
+            assertInFlight(queue, "5");
+        } finally {
+            finish.release(1_000);
+        }
+        await().untilAsserted(() -> assertGone(queue));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void theFactoryPrefetchesNothingBetweenTwoReceives(int mode) throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "3", 20);
+        Session session = connect(Client.NGRID, 2).createSession(mode);
+        MessageConsumer consumer = consumer(session);
+        next(consumer);
+        Message second = next(consumer);
+        if (mode == Session.SESSION_TRANSACTED || mode == Session.CLIENT_ACKNOWLEDGE) {
+            assertInFlight(queue, "0", "1");
+        }
+        complete(session, second);
+
+        assertInFlight(queue);
+        assertThat(text(consumer.receiveNoWait())).isEqualTo("2");
+    }
+
+    static List<Integer> modes() {
+        return List.of(
+                Session.AUTO_ACKNOWLEDGE,
+                Session.DUPS_OK_ACKNOWLEDGE,
+                Session.CLIENT_ACKNOWLEDGE,
+                Session.SESSION_TRANSACTED);
+    }
+
+    @Test
+    void theFactoryPrefetchesNothingWithARateToo() throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "50", 100);
+        change(name, RATE, "5000/1s");
+        Session session = connect(Client.NGRID, 2).createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = consumer(session);
+        receive(consumer, 40);
+        session.commit();
+        next(consumer);
+
+        assertInFlight(queue, "40");
+    }
+
+    @Test
+    void theFactoryPrefetchesNothingAfterARollback() throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "3", 10);
+        Session session = connect(Client.NGRID, 2).createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = consumer(session);
+        receive(consumer, 2);
+        session.rollback();
+        assertThat(text(next(consumer))).isEqualTo("0");
+
+        assertInFlight(queue, "0");
+    }
+
+    @Test
+    void aListenerOfTheFactoryContinuesAfterARollback() throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "2", 10);
+        Session session = connect(Client.NGRID, 2).createSession(Session.SESSION_TRANSACTED);
+        consumer(session).setMessageListener(message -> {
+            try {
+                if (message.getJMSRedelivered()) {
+                    session.commit();
+                } else {
+                    session.rollback();
+                }
+            } catch (JMSException e) {
+                throw new AssertionError(e);
+            }
+        });
+
+        await().untilAsserted(() -> assertGone(queue));
+    }
+
+    @Test
+    void theFactoryPrefetchesOnlyWhileTheQueueHasNoLimit() throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, null, 1);
+        MessageConsumer consumer = consumer(connect(Client.NGRID, 2).createSession());
+        next(consumer);
+
+        change(name, IN_FLIGHT, "5");
+        queue.addAll(numbers(1, 20));
+        assertThat(text(next(consumer))).isEqualTo("1");
+        assertInFlight(queue);
+
+        change(name, IN_FLIGHT, null);
+        assertThat(text(next(consumer))).isEqualTo("2");
+        await().until(() -> elements(queue, ElementState.IN_FLIGHT).stream()
+                .anyMatch(element -> element.element().equals("3")));
+    }
+
+    @Test
+    void theFactoryPrefetchesNothingAfterAFailover() throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "2", 1);
+        MessageConsumer consumer = consumer(connect(Client.NGRID, 2).createSession());
+        next(consumer);
+        awaitInFlight(queue, 0);
+        FutureTask<Message> waiting = receiveInBackground(consumer);
+
+        cluster.restartServer(2);
+        queue.addAll(numbers(1, 10));
+
+        assertThat(text(waiting.get())).isEqualTo("1");
+        assertInFlight(queue);
+    }
+
+    /** Qpid JMS itself would return null to a consumer without a prefetch. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReceiveWaitsWhileItsConnectionIsStopped(boolean beginsBeforeTheStop) throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "2", 1);
+        Connection connection = connect(Client.NGRID, 2);
+        MessageConsumer consumer = consumer(connection.createSession());
+        next(consumer);
+        if (!beginsBeforeTheStop) {
+            connection.stop();
+        }
+        FutureTask<Message> waiting = receiveInBackground(consumer);
+        awaitQuietLog();
+        connection.stop();
+        queue.addAll(numbers(1, 10));
+        awaitInFlight(queue, 1);
+        awaitQuietLog();
+        assertThat(waiting).isNotDone();
+
+        connection.start();
+
+        assertThat(text(waiting.get())).isEqualTo("1");
+        assertInFlight(queue);
+    }
+
+    @Test
+    void stockQpidJmsPrefetchesOneMessage() throws Exception {
+        DistributedQueue<String> queue = limited(IN_FLIGHT, "5", 10);
+        next(consumer(connect(Client.QPID, 2).createSession(Session.SESSION_TRANSACTED)));
+
+        awaitInFlight(queue, 2);
+        assertInFlight(queue, "0", "1");
+    }
+
+    @ParameterizedTest
     @EnumSource
     void aRunningConsumerPrefetchesAtMostOneMessageOnceTheQueueHasALimit(Client client) throws Exception {
         DistributedQueue<String> queue = limited(IN_FLIGHT, null, 300);
@@ -342,7 +504,8 @@ class LimitedConsumersTest extends LinksFixture {
             blocked.take();
             awaitQuietLog();
 
-            assertThat(elements(queue, ElementState.IN_FLIGHT)).hasSizeLessThanOrEqualTo(2);
+            assertThat(elements(queue, ElementState.IN_FLIGHT))
+                    .hasSizeLessThanOrEqualTo(client == Client.NGRID ? 1 : 2);
         } finally {
             finish.release(1_000);
         }
@@ -394,6 +557,31 @@ class LimitedConsumersTest extends LinksFixture {
         MessageConsumer consumer = consumer(session);
         assertThat(text(next(consumer))).isEqualTo("0");
         assertThat(consumer.receiveNoWait()).isNull();
+    }
+
+    private static void complete(Session session, Message message) {
+        try {
+            if (session.getTransacted()) {
+                session.commit();
+            } else {
+                message.acknowledge();
+            }
+        } catch (JMSException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static FutureTask<Message> receiveInBackground(MessageConsumer consumer) {
+        FutureTask<Message> task = new FutureTask<>(consumer::receive);
+        new Thread(task).start();
+        return task;
+    }
+
+    private void assertInFlight(DistributedQueue<String> queue, String... expected) {
+        awaitQuietLog();
+        assertThat(elements(queue, ElementState.IN_FLIGHT))
+                .extracting(QueueElement::element)
+                .containsExactly(expected);
     }
 
     private static String wanted(String number) {

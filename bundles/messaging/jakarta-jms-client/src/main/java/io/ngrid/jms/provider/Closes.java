@@ -71,6 +71,7 @@ public final class Closes {
     private final Consumer<List<JmsSession>> finishSends;
     private final Runnable failOver;
     private final Assignments assignments;
+    private final OnDemand onDemand;
 
     /** When a wait of each thread has last timed out. Its next calls do not wait again, so that timeouts do not add up. */
     private final Map<Thread, Long> timedOutNanos = Collections.synchronizedMap(new WeakHashMap<>());
@@ -88,8 +89,10 @@ public final class Closes {
             Consumer<JmsSessionId> finishDeliveries,
             Consumer<List<JmsSession>> finishSends,
             Runnable failOver,
-            Assignments assignments) {
+            Assignments assignments,
+            OnDemand onDemand) {
         this.assignments = assignments;
+        this.onDemand = onDemand;
         this.finishDeliveries = finishDeliveries;
         this.finishSends = finishSends;
         this.failOver = failOver;
@@ -173,9 +176,11 @@ public final class Closes {
         Close stop = new Close(id -> ListenerWatch.isCallerListener(), true, Set.of(), Set.of(), new AtomicBoolean());
         active.add(stop);
         try {
+            onDemand.beginStop();
             action.run();
             assignments.awaitListeners(assignment -> assignment.consumer.isStopped());
         } finally {
+            onDemand.endStop();
             active.remove(stop);
         }
     }

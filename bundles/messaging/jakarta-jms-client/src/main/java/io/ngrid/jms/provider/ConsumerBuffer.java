@@ -378,16 +378,26 @@ final class ConsumerBuffer {
         inListener = null;
         onIoThread(result -> {
             // Each acknowledgement would otherwise grant credit, and later messages would overtake the returning ones.
-            int prefetch = info.getPrefetchSize();
-            info.setPrefetchSize(0);
-            try {
-                all.forEach(
-                        (message, taken) -> link.acknowledge(message.original, taken ? ifTaken : ACK_TYPE.RELEASED));
-            } finally {
-                info.setPrefetchSize(prefetch);
+            synchronized (info) {
+                int prefetch = replacePrefetch(info, 0);
+                try {
+                    all.forEach((message, taken) ->
+                            link.acknowledge(message.original, taken ? ifTaken : ACK_TYPE.RELEASED));
+                } finally {
+                    info.setPrefetchSize(prefetch);
+                }
             }
             result.onSuccess();
         });
+    }
+
+    /** Returns the former prefetch. The lock keeps {@link #giveBack} from undoing the change of another thread. */
+    static int replacePrefetch(JmsConsumerInfo consumer, int prefetch) {
+        synchronized (consumer) {
+            int former = consumer.getPrefetchSize();
+            consumer.setPrefetchSize(prefetch);
+            return former;
+        }
     }
 
     /** A failure is ignored, because it ends the link or the connection, and that is reported to the application. */

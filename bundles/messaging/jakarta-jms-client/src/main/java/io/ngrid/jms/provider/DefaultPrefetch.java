@@ -27,7 +27,10 @@ final class DefaultPrefetch extends JmsDefaultPrefetchPolicy {
 
     /** Call this on the I/O thread when a consumer's link has opened, before it grants credit. */
     static void resize(JmsConsumerInfo consumer) {
-        if (Buffers.tracks(consumer) && consumer.getId().getProviderHint() instanceof AmqpConsumer link) {
+        boolean isOnDemand = consumer.getPrefetchSize() == 0;
+        if (!isOnDemand
+                && Buffers.tracks(consumer)
+                && consumer.getId().getProviderHint() instanceof AmqpConsumer link) {
             Map<Symbol, Object> properties = link.getEndpoint().getRemoteProperties();
             consumer.setPrefetchSize(
                     properties != null && properties.containsKey(LIMITED) ? MESSAGES_IF_LIMITED : MESSAGES);

@@ -49,8 +49,13 @@ public class NGridProvider extends FailoverProvider {
     private final Sends sends = new Sends(this, lifetime, resources, acknowledgements, unconfirmedSends);
     final CompletionListeners completionListeners = new CompletionListeners(unconfirmedSends, sends);
     final Assignments assignments = new Assignments();
+    private final OnDemand onDemand = new OnDemand(lifetime, this::grantCredit);
     private final Closes closes = new Closes(
-            session -> this.buffers.finishDeliveries(session), this::finishSends, this::failOver, assignments);
+            session -> this.buffers.finishDeliveries(session),
+            this::finishSends,
+            this::failOver,
+            assignments,
+            onDemand);
     private final Dialer dialer;
 
     /** Whether a physical connection accepts the requests of consumers. */
@@ -292,6 +297,7 @@ public class NGridProvider extends FailoverProvider {
         completionListeners.forget(closed.getId());
         closes.forget(closed.getId());
         buffers.closed(closed);
+        onDemand.restore(closed.getId());
     }
 
     /** Blocks for a request that has nothing to do once its session or link is lost. Returns its failure, or null. */
@@ -316,6 +322,14 @@ public class NGridProvider extends FailoverProvider {
         whileOnline(consumer.getId(), request, result -> super.start(consumer, result));
     }
 
+    private void grantCredit(JmsConsumerInfo consumer) {
+        try {
+            start(consumer, NoOpAsyncResult.INSTANCE);
+        } catch (ProviderException closed) {
+            // It has ended with its connection.
+        }
+    }
+
     /** If this fails, a rollback leaves all consumers of the session stopped. */
     @Override
     public void stop(JmsResource consumer, AsyncResult request) throws ProviderException {
@@ -325,9 +339,20 @@ public class NGridProvider extends FailoverProvider {
                 result -> super.stop(consumer, resources.draining(consumer.getId(), result)));
     }
 
-    /** A receive keeps its timeout while there is no physical connection. */
     @Override
     public void pull(JmsConsumerId consumer, long timeoutMillis, AsyncResult request) throws ProviderException {
+        JmsConsumerInfo switched = timeoutMillis == 0 ? null : onDemand.find(consumer);
+        Limit timeout = timeoutMillis < 0 ? Limit.NONE : Limit.after(Duration.ofMillis(timeoutMillis));
+        Limit limit = resources.untilClosed(consumer).orInterrupt(Duration.ZERO).or(timeout);
+        pullWithin(limit, consumer, timeoutMillis, request);
+        if (switched != null) {
+            onDemand.resumeAfterStop(switched, limit, () -> buffers);
+        }
+    }
+
+    /** A receive keeps its timeout while there is no physical connection. */
+    private void pullWithin(Limit receiveLimit, JmsConsumerId consumer, long timeoutMillis, AsyncResult request)
+            throws ProviderException {
         if (consumer.getProviderHint() instanceof AmqpConsumer link
                 && link.getResourceInfo().isBrowser()) {
             // A browser takes both an empty answer and an exception for the end of its queue, so it must wait.
@@ -336,7 +361,7 @@ public class NGridProvider extends FailoverProvider {
             return;
         }
         if (timeoutMillis != 0) {
-            ProviderException failure = awaitMessage(consumer, timeoutMillis);
+            ProviderException failure = awaitMessage(consumer, receiveLimit);
             if (failure instanceof ProviderClosedException || !resources.isOpen(consumer)) {
                 request.onSuccess();
                 return;
@@ -373,9 +398,7 @@ public class NGridProvider extends FailoverProvider {
     }
 
     /** Requests one message, and blocks until it arrives. Returns why it has not, or null. */
-    private @Nullable ProviderException awaitMessage(JmsConsumerId consumer, long timeoutMillis) {
-        Limit timeout = timeoutMillis < 0 ? Limit.NONE : Limit.after(Duration.ofMillis(timeoutMillis));
-        Limit limit = resources.untilClosed(consumer).orInterrupt(Duration.ZERO).or(timeout);
+    private @Nullable ProviderException awaitMessage(JmsConsumerId consumer, Limit limit) {
         // The failover provider would keep the request of each receive until the outage ends.
         ProviderException end = awaitOnline(limit);
         if (end != null) {
@@ -448,6 +471,7 @@ public class NGridProvider extends FailoverProvider {
         if (envelope instanceof Prefetched message) {
             try {
                 checkClosed();
+                onDemand.follow(message, type);
                 acknowledgements.acknowledge(message, type);
             } finally {
                 message.buffer.endHandover();

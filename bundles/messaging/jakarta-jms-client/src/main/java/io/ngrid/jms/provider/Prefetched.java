@@ -82,6 +82,11 @@ final class Prefetched extends JmsInboundMessageDispatch {
         return !isWithdrawn() && !revoked && !hasExpired && !buffer.isClosing();
     }
 
+    /** Whether the server has marked the message with a longer tag, because its queue has {@code in.flight.max}. */
+    boolean isOnDemand() {
+        return ((Delivery) original.getProviderHint()).getTag().length == Long.BYTES + 1;
+    }
+
     /** Whether its consumer only passes it on, so that the application takes it later, with an {@link Assignment}. */
     boolean isForServerSession() {
         return QpidSessionAccess.listener((JmsMessageConsumer) getConsumerInfo().getDispatcher())

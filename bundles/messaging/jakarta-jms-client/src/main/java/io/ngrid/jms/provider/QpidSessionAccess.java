@@ -17,10 +17,12 @@ import org.apache.qpid.jms.JmsLocalTransactionContext;
 import org.apache.qpid.jms.JmsMessageConsumer;
 import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
+import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.apache.qpid.jms.meta.JmsSessionId;
 import org.apache.qpid.jms.meta.JmsSessionInfo;
 import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.amqp.AmqpFixedProducer;
+import org.apache.qpid.jms.util.MessageQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ final class QpidSessionAccess {
     private static final Field CONSUMERS = field(JmsSession.class, "consumers");
     private static final Field COMPLETIONS = field(JmsSession.class, "completionExcecutor");
     private static final Field LISTENER = field(JmsMessageConsumer.class, "messageListener");
+    private static final Field MESSAGES = field(JmsMessageConsumer.class, "messageQueue");
     private static final Field DISPATCH_LOCK = field(JmsMessageConsumer.class, "dispatchLock");
     private static final Field PARTICIPANTS = field(JmsLocalTransactionContext.class, "participants");
     private static final Field BLOCKED = field(AmqpFixedProducer.class, "blocked");
@@ -93,6 +96,11 @@ final class QpidSessionAccess {
     static boolean hasEmptyTransaction(JmsSession session) {
         return session.getTransactionContext() instanceof JmsLocalTransactionContext transaction
                 && map(PARTICIPANTS, transaction).isEmpty();
+    }
+
+    /** Whether a consumer passes messages to its application. Its connection reports a start before this is true. */
+    static boolean isStarted(JmsConsumerInfo consumer) {
+        return read(MESSAGES, consumer.getDispatcher()) instanceof MessageQueue messages && messages.isRunning();
     }
 
     static @Nullable Object listener(JmsMessageConsumer consumer) {
