@@ -16,10 +16,14 @@ final class GrantHistory {
 
     private @Nullable DeliveryRate rate;
 
+    /** The time of the last grant under any rate, or 0. A changed rate continues from it. */
+    private long last;
+
     GrantHistory copy() {
         GrantHistory copy = new GrantHistory();
         copy.times.addAll(times);
         copy.rate = rate;
+        copy.last = last;
         return copy;
     }
 
@@ -28,6 +32,7 @@ final class GrantHistory {
             times.clear();
         }
         rate = changed;
+        last = changed == null ? 0 : last;
     }
 
     /** Counts a grant, and returns whether the period that ends with it is within the rate. */
@@ -38,7 +43,18 @@ final class GrantHistory {
         }
         times.removeIf(time -> time < now - limit.period().toNanos());
         times.add(now);
+        last = now;
         return times.size() <= limit.count();
+    }
+
+    /** Whether the period that ends with the last grant had as many as the rate allows. */
+    boolean isFull() {
+        return rate != null && times.size() == rate.count();
+    }
+
+    /** Whether the longest possible interval has passed since the last grant. Before that, only the schedule decides. */
+    boolean mustAllow(long now) {
+        return rate == null || last == 0 || now - last > (rate.period().toNanos() + MAX_LATENESS_NANOS) / rate.count();
     }
 
     @Override

@@ -38,6 +38,7 @@ final class InvariantMonitor {
     final KeyMonitor keys = new KeyMonitor(this);
     final WorkerMonitor workers = new WorkerMonitor(this);
     final MessagingMonitor messaging = new MessagingMonitor(this);
+    final FairMonitor fair = new FairMonitor(this);
     final LockMonitor locks = new LockMonitor(this);
     final HeldEntryMonitor heldEntries = new HeldEntryMonitor(this);
     final ScheduleMonitor schedule = new ScheduleMonitor(this);

@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-/** The situations that the checks of [Q36] to [Q46] are written for. A test requires that each of them occurs. */
+/** The situations that the checks of [Q36] to [Q46], [Q56] and [Q58] to [Q60] are written for. A test requires that each of them occurs. */
 public enum MessagingCase {
     PUBLISHED_TO_SEVERAL,
     PUBLISHED_IN_BATCH,
@@ -46,5 +46,23 @@ public enum MessagingCase {
     IN_FLIGHT_MAX_REACHED,
     MARK_REPEATED,
     MARK_FENCED,
-    MARK_FOUND_COMMITTED
+    MARK_FOUND_COMMITTED,
+    /** A key got its turn although another key had an older ready element. This and all later cases are those of fair queues. */
+    TURN_BEFORE_OLDER_ELEMENT,
+    TURN_WITHOUT_KEY,
+    /** A key passed another one twice, because its element had a higher priority. */
+    PRIORITY_BEFORE_TURN,
+    CHOSEN_IN_FAIR_QUEUE,
+    KEY_USED_SEVERAL_SLOTS,
+    KEY_IN_FLIGHT_MAX_REACHED,
+    FOLLOWER_SHARED_LAST_SLOT,
+    RETRY_OVERTAKEN,
+    KEY_RATE_REACHED,
+    KEY_RATE_WITH_DELIVERY_RATE,
+    HOLD_KEPT_READY_ELEMENT,
+    HOLD_ENDED_BY_OPERATOR,
+    DELIVERED_AFTER_HOLD,
+    BECAME_FAIR,
+    CEASED_TO_BE_FAIR,
+    SLOTS_LOWERED_BELOW_USE
 }

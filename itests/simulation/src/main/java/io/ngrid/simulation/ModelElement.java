@@ -3,7 +3,7 @@ package io.ngrid.simulation;
 import io.ngrid.api.OfferOptions;
 import org.jspecify.annotations.Nullable;
 
-/** An element of a {@link ModelQueue}. */
+/** An element of a {@link ModelQueue} or a {@link ModelKey}. */
 final class ModelElement {
     static final long NEVER = Long.MAX_VALUE;
 

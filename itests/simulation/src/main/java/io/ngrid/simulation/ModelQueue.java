@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ModelQueue {
     /** The order in which the elements of a key become active [Q27]. */
-    private static final Comparator<ModelElement> KEY_ORDER = Comparator.<ModelElement, Boolean>comparing(
+    static final Comparator<ModelElement> KEY_ORDER = Comparator.<ModelElement, Boolean>comparing(
                     element -> !element.redriven)
             .thenComparingLong(element -> element.sequence);
 

@@ -84,6 +84,7 @@ record Plan(
     static final long LAST_SEED_WITHOUT_DELIVERY_LIMITS = 9_000_000;
     static final long LAST_SEED_WITHOUT_DECLARATIONS = 10_000_000;
     static final long LAST_SEED_WITHOUT_WORKERS = 11_000_000;
+    static final long LAST_SEED_WITHOUT_FAIR_QUEUES = 12_000_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -205,6 +206,11 @@ record Plan(
     /** Whether workers send atomic steps and grouped acknowledgements without waiting for them. */
     boolean hasWorkers() {
         return seed > LAST_SEED_WITHOUT_WORKERS && hasKeysAndLocks();
+    }
+
+    /** Whether clients use a fair queue once the cluster is at level 15. Its monitor makes the same assumption as that of the topics. */
+    boolean hasFairQueue() {
+        return seed > LAST_SEED_WITHOUT_FAIR_QUEUES && hasMessaging();
     }
 
     /** Whether applications run the state machine of held entries. */

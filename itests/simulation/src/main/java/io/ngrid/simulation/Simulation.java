@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The checks after the faults begin once pending disk operations have finished, half a second has passed and all
  * nodes are connected. A leader must emerge within three election timeouts, all calls complete, and all elements can be
  * consumed. Entries with {@code HOLD_AGAIN} return with their latest values. Temporary queues, held entries and times
- * to live expire without any call. The schedule continues, states converge, and suspended nodes resume.
+ * to live expire without any call. A waiting consumer drains the fair queue. The schedule continues, states converge, and suspended nodes resume.
  *
  * <p>The leader is then killed, and must be replaced within the same time if a quorum remains. Finally, {@link
  * StatusCheck} kills or degrades up to three more nodes, and compares each node's status with reality [M9].
@@ -123,6 +123,7 @@ public final class Simulation {
     private final @Nullable DeclarationWorkload declarations;
     private final @Nullable DrainWorkload drains;
     private final @Nullable WorkerWorkload workers;
+    private final @Nullable FairWorkload fair;
     private final FaultInjector faults;
     private final @Nullable UnlistedNode unlisted;
     private final @Nullable RollingUpgrade upgrades;
@@ -185,6 +186,7 @@ public final class Simulation {
                 plan.hasDeclarations() && !options.noKeysAndLocks() ? new DeclarationWorkload(cluster, plan) : null;
         drains = declarations != null ? new DrainWorkload(cluster, plan, recorder) : null;
         workers = plan.hasWorkers() && keys != null ? new WorkerWorkload(cluster, plan, recorder) : null;
+        fair = plan.hasFairQueue() && messaging != null ? new FairWorkload(cluster, plan, recorder) : null;
         faults = new FaultInjector(cluster, plan);
         unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
         if (VariedReplication.isNeeded(plan.variations())) {
@@ -301,6 +303,9 @@ public final class Simulation {
         if (workers != null) {
             workers.start();
         }
+        if (fair != null) {
+            fair.start();
+        }
         boolean faultsFromStart = time.random().nextInt(4) == 0;
         if (!faultsFromStart) {
             time.tryRunUntil(() -> cluster.nodes().stream().anyMatch(SimulatedNode::isLeader), 10 * SECOND);
@@ -379,6 +384,9 @@ public final class Simulation {
             restartDegraded();
             await("[M4]", "every node is a voter again", 20 * SECOND, this::isComplete);
             awaitLeader(this::hasLeader);
+        }
+        if (fair != null) {
+            fair.checkWithoutFaults(drainer());
         }
         drain();
         converge();
@@ -473,6 +481,9 @@ public final class Simulation {
         if (workers != null) {
             workers.stop();
         }
+        if (fair != null) {
+            fair.stop();
+        }
         // A wait for a turn has no timeout. Behind a backlog, the wakes expire one by one, each after an election
         // timeout [S5].
         long turns = consumers == null
@@ -490,6 +501,7 @@ public final class Simulation {
                         && (declarations == null || declarations.pending() == 0)
                         && (drains == null || drains.pending() == 0)
                         && (workers == null || workers.pending() == 0)
+                        && (fair == null || fair.pending() == 0)
                         && (greedy == null || greedy.pending() == 0)
                         && (messaging == null || messaging.pending() == 0));
         if (messaging != null) {

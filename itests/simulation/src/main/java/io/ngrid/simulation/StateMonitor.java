@@ -86,6 +86,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
             monitor.deliveries.beforeApply(entry, timersContinue);
             monitor.keys.beforeApply(entry);
             monitor.messaging.beforeApply(entry, timersContinue);
+            monitor.fair.beforeApply(entry, timersContinue);
             monitor.locks.beforeApply(entry);
             monitor.boundedQueue.beforeApply(entry.time());
             monitor.ttlMap.beforeApply(entry.index(), entry.time());
@@ -124,6 +125,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 monitor.keys.afterApply(applied.state());
                 monitor.workers.afterApply(applied.state());
                 monitor.messaging.afterApply(applied.state());
+                monitor.fair.afterApply(applied.state());
                 monitor.locks.afterApply(applied.state());
                 monitor.heldEntries.afterApply(applied);
                 monitor.schedule.afterApply(applied);
@@ -158,6 +160,12 @@ final class StateMonitor implements LogMonitor.CommitListener {
         }
         if (action instanceof MapAction.Add && operations.contains(operation)) {
             monitor.reached(CoordinationCase.ADDITION_REPEATED_IN_LOG);
+        }
+        if (monitor.fair.concerns(action)) {
+            if (operations.add(operation) && !servedAsReads.contains(operation)) {
+                monitor.fair.executed(action, result);
+            }
+            return;
         }
         if (monitor.messaging.concerns(action)) {
             if (operations.add(operation) && !servedAsReads.contains(operation)) {

@@ -3,15 +3,20 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.testkit.Loss;
@@ -22,13 +27,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** [Q56] The limits of a queue hold for the consumers of all nodes together, and waiting for them costs nothing. */
+/** [Q56] [Q59] The limits of a queue hold for the consumers of all nodes together, and waiting for them costs nothing. */
 class DeliveryLimitsTest {
     static final EnumSet<MessagingCase> CASES =
             EnumSet.of(MessagingCase.RATE_REACHED, MessagingCase.IN_FLIGHT_MAX_REACHED);
@@ -49,6 +55,11 @@ class DeliveryLimitsTest {
         return QueueSettings.of(QUEUE, "bytes").with(DeliverySettings.UNSET.withOption(key, value));
     }
 
+    private static QueueSettings fair(String key, String value, String otherKey, String otherValue) {
+        QueueSettings settings = settings(key, value);
+        return settings.with(settings.deliveries().withOption("order", "fair").withOption(otherKey, otherValue));
+    }
+
     private void start(QueueSettings settings, int elements) {
         cluster.startAll();
         cluster.awaitLeader();
@@ -61,6 +72,14 @@ class DeliveryLimitsTest {
         for (int left = elements; left > 0; left -= 1_000) {
             write(new QueueAction.Offer(QUEUE, Collections.nCopies(Math.min(left, 1_000), new byte[8])));
         }
+    }
+
+    private void offerWithKey(String key, int elements) {
+        write(new CompositeAction.OfferEach(Collections.nCopies(elements, keyedOffer(key))));
+    }
+
+    private static QueueAction.OfferWith keyedOffer(String key) {
+        return new QueueAction.OfferWith(QUEUE, Envelope.wrap(new byte[8], OfferOptions.NONE.withOrderingKey(key)), null, 0);
     }
 
     private Result write(Action action) {
@@ -126,6 +145,129 @@ class DeliveryLimitsTest {
         cluster.time().runFor(seconds * SECOND);
 
         assertThat((long) starts.size()).isBetween(allowed * 9 / 10, allowed);
+    }
+
+    /** Each call takes longer than an interval, so the consumer must get the grants that have passed meanwhile. */
+    @ParameterizedTest
+    @CsvSource({"delivery.rate, 50, 0", "delivery.rate, 0, 25", "delivery.rate, 50, 25", "key.rate, 50, 0", "key.rate, 0, 25", "key.rate, 50, 25"})
+    void slowReceivesReachMostOfTheRate(String key, long roundTripMillis, long fsyncMillis) {
+        start(fair(key, "20/1s", "key.in.flight.max", "100"), 0);
+        offerWithKey("tenant", 300);
+        SimulatedNode follower = follower(cluster.awaitLeader());
+        for (SimulatedNode node : cluster.nodes()) {
+            if (fsyncMillis > 0) {
+                node.machine().setFsyncLatency(fsyncMillis * MILLI);
+            }
+            if (roundTripMillis > 0 && !node.equals(follower)) {
+                delay(node, follower, roundTripMillis * MILLI / 2);
+                delay(follower, node, roundTripMillis * MILLI / 2);
+            }
+        }
+
+        consume(follower, 10);
+        cluster.time().runFor(10 * SECOND);
+
+        assertThat(starts).hasSizeGreaterThanOrEqualTo(200 * 8 / 10);
+        assertNoPeriodExceeds(20);
+    }
+
+    /** A pause makes several grants late, and the following ones are on time. Without longer intervals, they would overfill a period. */
+    @ParameterizedTest
+    @ValueSource(strings = {"delivery.rate", "key.rate"})
+    void lateGrantsOverfillNoPeriod(String key) {
+        start(fair(key, "20/1s", "key.in.flight.max", "100"), 0);
+        offerWithKey("tenant", 300);
+        consume(cluster.node(1), 10);
+
+        for (long pauseMillis = 60; pauseMillis < 400; pauseMillis += 70) {
+            cluster.time().runFor(3 * SECOND / 2);
+            write(new ElementAction.Pause(QUEUE, true));
+            cluster.time().runFor(pauseMillis * MILLI);
+            write(new ElementAction.Pause(QUEUE, false));
+        }
+
+        assertThat(starts).hasSizeGreaterThan(100);
+        assertNoPeriodExceeds(20);
+    }
+
+    private void delay(SimulatedNode from, SimulatedNode to, long nanos) {
+        Link link = cluster.network().link(from.id(), to.id());
+        link.minDelayNanos = nanos;
+        link.maxDelayNanos = nanos;
+    }
+
+    /** A rate applies to the log times of the grants, and not to the times at which the responses arrive. */
+    private void assertNoPeriodExceeds(int count) {
+        List<Long> grants = new ArrayList<>();
+        long waitingBefore = 0;
+        for (long index = 1; index <= committed(); index++) {
+            GridState state = cluster.monitor().states.at(index);
+            QueueState queue = state.queue(QUEUE);
+            long waiting = queue == null ? 0 : queue.totalSize() - queue.held().inFlight();
+            grants.addAll(Collections.nCopies((int) Math.max(0, waitingBefore - waiting), state.time()));
+            waitingBefore = waiting;
+        }
+        assertThat(grants).hasSizeGreaterThanOrEqualTo(starts.size());
+        for (int i = count; i < grants.size(); i++) {
+            assertThat(grants.get(i) - grants.get(i - count)).as("grant %d", i).isGreaterThan(SECOND);
+        }
+    }
+
+    /** The keys start at different times, so the leader must wake a consumer for each of them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void keysThatWaitForTheirRateWriteNothingAndAreWokenOnTime(String slots) {
+        int keys = 3;
+        long interval = 6 * SECOND;
+        start(fair("key.rate", "10/1m", "key.in.flight.max", slots), 0);
+        cluster.nodes().forEach(node -> consume(node, 10));
+        for (int key = 0; key < keys; key++) {
+            offerWithKey("tenant-" + key, 10);
+            cluster.time().runFor(interval / keys - SECOND / 4);
+        }
+        assertThat(starts).hasSize(keys);
+
+        for (int next = keys; next < 4 * keys; next++) { // shorter than the consumers' wait
+            long due = starts.get(next - keys) + interval;
+            long before = committed();
+            cluster.time().runFor(due - 30 * MILLI - cluster.time().now());
+            assertThat(committed()).as("the log before grant %d", next).isEqualTo(before);
+
+            cluster.time().runFor(60 * MILLI);
+            assertThat(starts).hasSize(next + 1);
+            cluster.time().runFor(SECOND / 2);
+            assertThat(committed() - before).as("a receive and its acknowledgement").isLessThanOrEqualTo(2);
+        }
+    }
+
+    /** [Q60] The queues of the seeds are so small that one entry converts them. */
+    @Test
+    void nextLeaderFinishesConversionAndWakesConsumers() {
+        int keys = 5_000;
+        start(QueueSettings.of(QUEUE, "bytes"), 0);
+        for (int first = 0; first < keys; first += 1_000) {
+            write(new CompositeAction.OfferEach(IntStream.range(first, first + 1_000)
+                    .mapToObj(key -> keyedOffer("tenant-" + key))
+                    .toList()));
+        }
+        SimulatedNode leader = cluster.awaitLeader();
+        QueueSettings concurrent = fair("key.rate", "1/1m", "key.in.flight.max", "2");
+        var unused = leader.client().write(new CatalogAction.DefineQueue(concurrent, true), TIMEOUT);
+        cluster.time().runUntil(this::isConverting, SECOND);
+        leader.crash(Loss.NONE);
+
+        consume(follower(leader), 1_000);
+        cluster.time().runUntil(() -> starts.size() >= keys, 20 * SECOND);
+
+        assertThat(starts).hasSize(keys);
+    }
+
+    private boolean isConverting() {
+        return Objects.requireNonNull(cluster.monitor().states.latest().queue(QUEUE)).isConverting();
+    }
+
+    private SimulatedNode follower(SimulatedNode leader) {
+        return cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
     }
 
     @Test

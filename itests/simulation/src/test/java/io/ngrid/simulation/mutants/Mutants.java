@@ -104,6 +104,11 @@ public final class Mutants {
             Map.entry("86", 30L),
             Map.entry("87", 80L),
             Map.entry("250", 30L),
+            Map.entry("300", 12_000_001L),
+            Map.entry("301", 12_000_001L),
+            Map.entry("302", 12_000_001L),
+            Map.entry("303", 12_000_001L),
+            Map.entry("304", 12_000_001L),
             Map.entry("49", 8L),
             Map.entry("51", 3L));
 
@@ -125,6 +130,11 @@ public final class Mutants {
             Map.entry("294", "[S1] a later call"),
             Map.entry("295", "[S1] a later call"),
             Map.entry("296", "[S3] a step has returned"),
+            Map.entry("300", "[Q58] turns"),
+            Map.entry("301", "[Q59] slots"),
+            Map.entry("302", "[Q59] key.rate"),
+            Map.entry("303", "[Q59] hold"),
+            Map.entry("304", "[Q59] key.rate"),
             Map.entry("216", "[Q52] a handle is held a whole lease"),
             Map.entry("217", "[Q52] a handle has replaced"));
 
@@ -774,6 +784,36 @@ public final class Mutants {
                     STATE + "DeliveryExecution.java",
                     "failure.withReason(text)",
                     "FailureText.of(text)"),
+            Mutant.of(
+                    "300",
+                    "a key keeps its turn after a delivery",
+                    STATE + "queue/Fairness.java",
+                    "rotation.with(key, rotation.get(key), FairKey.NONE, 0)",
+                    "rotation"),
+            Mutant.of(
+                    "301",
+                    "a key gets one slot more than its limit",
+                    STATE + "queue/ConcurrentKeys.java",
+                    "usedBy(key) < fairness.maxSlots()",
+                    "usedBy(key) <= fairness.maxSlots()"),
+            Mutant.of(
+                    "302",
+                    "a poll uses no grant of its key",
+                    STATE + "QueueExecution.java",
+                    "withoutReady(next, 1), key, now, level)",
+                    "withoutReady(next, 1), 0, now, level)"),
+            Mutant.of(
+                    "303",
+                    "a key that is held back gets its turn",
+                    STATE + "queue/Rotation.java",
+                    "Math.max(nextGrant, changed.heldUntil())",
+                    "nextGrant"),
+            Mutant.of(
+                    "304",
+                    "late grants do not lengthen the intervals",
+                    STATE + "queue/Grants.java",
+                    "rate.intervalNanos(latest * MILLISECOND)",
+                    "rate.intervalNanos(0)"),
             Mutant.of(
                     "49",
                     "half of a batch is skipped if not all offers fit",
