@@ -232,6 +232,11 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
+    public boolean hasConcurrentKey() {
+        return latest() instanceof WorkerDelivery own && own.hasConcurrentKey();
+    }
+
+    @Override
     public LimitedPrefetch.Limit queueLimit() {
         return latest() instanceof WorkerDelivery own ? own.queueLimit() : LimitedPrefetch.Limit.NONE;
     }

@@ -13,9 +13,9 @@ public final class LimitedPrefetch {
         NONE,
         /** The queue has only {@code in.flight.max}. */
         IN_FLIGHT,
-        /** The queue has only {@code delivery.rate}. */
+        /** The queue has only {@code delivery.rate}, or is fair. */
         RATE,
-        /** The queue has both limits. */
+        /** The queue also has {@code in.flight.max}, or a {@code key.in.flight.max} above 1. */
         BOTH
     }
 

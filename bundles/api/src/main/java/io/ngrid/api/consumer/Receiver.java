@@ -179,7 +179,7 @@ record Receiver<E>(
                 && bytes(thread, open) < BatchLimits.MAX_BYTES;
     }
 
-    /** One receive never has two elements of a key, but an element of the batch can have left the queue since it was received. */
+    /** One receive never has two elements of an ordered key, but an element of the batch can have left the queue since it was received. */
     private boolean mayJoin(List<HeldDelivery<E>> more, List<HeldDelivery<E>> batch) {
         Set<String> keys = more.stream()
                 .flatMap(held -> held.delivery().orderingKey().stream())
@@ -187,6 +187,7 @@ record Receiver<E>(
         return !order.isStrict()
                 && !isDeliveredAlone(more.get(0))
                 && (keys.isEmpty()
+                        || (more.get(0).delivery() instanceof WorkerDelivery own && own.hasConcurrentKey())
                         || batch.stream()
                                 .flatMap(held -> held.delivery().orderingKey().stream())
                                 .noneMatch(keys::contains));

@@ -135,6 +135,16 @@ public interface WorkerDelivery {
     }
 
     /**
+     * Looks up, without asking the cluster, whether several elements of one ordering key may run together.
+     *
+     * @return {@code true} if the queue has a {@code key.in.flight.max} above 1
+     * @since 1.12
+     */
+    default boolean hasConcurrentKey() {
+        return false;
+    }
+
+    /**
      * Looks up the limit on the deliveries of the queue, without asking the cluster.
      *
      * @return the limit that the local replica shows

@@ -1,6 +1,7 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.api.Delivery;
+import io.ngrid.api.consumer.WorkerDelivery;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import org.apache.qpid.protonj2.types.Binary;
 import org.jspecify.annotations.Nullable;
@@ -61,5 +62,10 @@ final class Lease {
 
     boolean isRepeat() {
         return lostDeliveries > 0 || delivery.attempt() > 1;
+    }
+
+    /** Whether the later messages of its group depend on it. They do not if the queue lets them run together [Q59]. */
+    boolean isOrdered() {
+        return group != null && !(delivery instanceof WorkerDelivery own && own.hasConcurrentKey());
     }
 }

@@ -131,8 +131,12 @@ final class Leases implements PrefetchWindow.Held {
         }
     }
 
-    /** Notes that an element returns to the queue, which takes the later ones of its group with it. */
+    /** Notes that an element returns to the queue, which takes the later ones of its group with it if the group is ordered. */
     void returning(Lease lease) {
+        if (!lease.isOrdered()) {
+            leaveGroup(lease);
+            return;
+        }
         NavigableMap<Long, Lease> group = groups.get(lease.group);
         if (group != null && group.remove(lease.delivery.sequence(), lease)) {
             Map<Long, Lease> later = group.tailMap(lease.delivery.sequence(), false);
@@ -226,10 +230,11 @@ final class Leases implements PrefetchWindow.Held {
         return held.stream().takeWhile(other -> !other.equals(lease)).noneMatch(other -> other.withClient);
     }
 
-    /** Whether the client has not yet decided on a later message of the same group. */
+    /** Whether the client has not yet decided on a later message of the same ordered group. */
     boolean hasUndecidedFollower(Lease lease) {
         NavigableMap<Long, Lease> group = groups.get(lease.group);
         return group != null
+                && lease.isOrdered()
                 && group.tailMap(lease.delivery.sequence(), false).values().stream()
                         .anyMatch(later -> later.withClient);
     }

@@ -12,6 +12,8 @@ import io.ngrid.api.QueueElement;
 import io.ngrid.spi.callback.LoopThread;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.LabelledScan;
+import io.ngrid.spi.settings.DeliveryOrder;
+import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +71,8 @@ final class LeasingReader implements QueueReader {
             if (lag != null) {
                 lag.reading();
             }
-            int allowed = isStrict(node) ? 1 : count;
+            // One receive can lease several elements of a strict queue, and the client would process them even if the first fails.
+            int allowed = hasOrder(node, DeliveryOrder.STRICT) ? 1 : count;
             return chooses
                     ? choose(node, allowed, waits, stop)
                     : convert(feed.queue(node).receiveAsync(allowed, WAIT, lease, stop), this::batch);
@@ -99,6 +102,16 @@ final class LeasingReader implements QueueReader {
 
     @Override
     public CompletableFuture<ReadResult> follow(List<Delivery<byte[]>> held, int max) {
+        GatewayNode node = grid.node();
+        if (node == null || chooses() || !hasOrder(node, DeliveryOrder.FAIR)) {
+            return receiveFollowing(held, max);
+        }
+        // Followers take no turns [Q58], so a consumer that preferred them would stay with one group for as long as that has a backlog.
+        return read(max, CompletableFuture.completedFuture(null))
+                .thenCompose(batch -> batch.items().isEmpty() ? receiveFollowing(held, max) : CompletableFuture.completedFuture(batch));
+    }
+
+    private CompletableFuture<ReadResult> receiveFollowing(List<Delivery<byte[]>> held, int max) {
         int count = Math.min(max, followLimit);
         List<DeliveryId> ids = held.stream().map(Delivery::id).toList();
         // A receive that finds nothing would still be written to the log.
@@ -112,10 +125,9 @@ final class LeasingReader implements QueueReader {
                 });
     }
 
-    /** One receive can lease several elements of a strict queue, and the client would process them even if the first fails. */
-    private boolean isStrict(GatewayNode node) {
+    private boolean hasOrder(GatewayNode node, DeliveryOrder order) {
         return node.queueSettings(feed.name())
-                .filter(queue -> Boolean.TRUE.equals(queue.deliveries().strict()))
+                .filter(queue -> Settings.order(queue.deliveries()) == order)
                 .isPresent();
     }
 

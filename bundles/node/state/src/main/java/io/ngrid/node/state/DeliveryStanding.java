@@ -9,7 +9,7 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.settings.Settings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -86,31 +86,48 @@ public final class DeliveryStanding {
                         != null;
     }
 
-    /** Whether an element may follow one of a queue's deliveries [Q41]. True if the replica is older than one of them. */
-    public static boolean mayHaveFollower(GridState replica, String name, List<DeliveryId> held) {
-        QueueState queue = replica.queue(name);
-        QueueState indexed = queue == null ? null : queue.withIndexedKeys();
-        for (DeliveryId id : held) {
-            boolean may = indexed == null || indexed.created() != id.queue()
-                    ? replica.appliedIndex() < id.queue()
-                    : indexed.totals().receipts() < id.receipt() || hasFollower(indexed, id, replica.time());
-            if (may) {
-                return true;
-            }
-        }
-        return false;
+    /**
+     * The elements that can follow a queue's deliveries [Q41].
+     *
+     * @param isDue whether one of them may be received now; also true if the replica is older than one of the deliveries
+     * @param waiting otherwise those that a rate or hold delays at the time of the replica [Q59]. Only the leader knows whether it still does
+     */
+    public record Followers(boolean isDue, List<Long> waiting) {
+        private static final Followers DUE = new Followers(true, List.of());
     }
 
-    private static boolean hasFollower(QueueState queue, DeliveryId id, long now) {
+    public static Followers followers(GridState replica, String name, List<DeliveryId> held) {
+        QueueState queue = replica.queue(name);
+        QueueState indexed = queue == null ? null : queue.withIndexedKeys();
+        List<Long> waiting = new ArrayList<>();
+        for (DeliveryId id : held) {
+            if (indexed == null || indexed.created() != id.queue()) {
+                if (replica.appliedIndex() < id.queue()) {
+                    return Followers.DUE;
+                }
+                continue;
+            }
+            long follower = follower(indexed, id, replica.time());
+            if (indexed.totals().receipts() < id.receipt() || (follower != 0 && isDue(indexed, follower, replica.time()))) {
+                return Followers.DUE;
+            } else if (follower != 0) {
+                waiting.add(follower);
+            }
+        }
+        return new Followers(false, waiting);
+    }
+
+    private static long follower(QueueState queue, DeliveryId id, long now) {
         DeliveryRecord lease = lease(queue, new DeliveryRef("", id.queue(), id.sequence(), id.receipt()));
-        return lease != null
-                && lease.orderingKey() != 0
-                && !queue.isBlocked()
-                && DeliveryLimits.rate(queue) == null // the consumers of a limited queue do not prefetch groups [Q56]
-                && !Settings.IN_FLIGHT_MAX.isSet(queue.settings().deliveries())
-                && KeyDeliveries.notBefore(queue, lease.orderingKey()) <= now
-                && queue.origin() == null
-                && Receives.follower(queue, lease.orderingKey(), now) != 0;
+        // A gateway would prefetch the groups of a limited queue [Q56]. In a fair one, it follows them only if no other element is ready.
+        boolean isFollowed = queue.isFair() ? DeliveryLimits.inFlightRoom(queue) > 0 : !DeliveryLimits.applyTo(queue);
+        return lease != null && lease.orderingKey() != 0 && isFollowed && !queue.isBlocked() && queue.origin() == null
+                ? Receives.follower(queue, lease.orderingKey(), now)
+                : 0;
+    }
+
+    private static boolean isDue(QueueState queue, long sequence, long now) {
+        return Math.max(DeliveryLimits.nextGrant(queue, now), KeyDeliveries.notBeforeElement(queue, sequence)) <= now;
     }
 
     private static @Nullable DeliveryRecord lease(QueueState queue, DeliveryRef id) {

@@ -227,12 +227,19 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         QueueState queue = replica();
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return LimitedPrefetch.Limit.NONE;
-        } else if (DeliveryLimits.rate(queue) == null) {
+        } else if (DeliveryLimits.rate(queue) == null && !queue.isFair()) {
             return LimitedPrefetch.Limit.IN_FLIGHT;
         }
-        return ExpectedElements.limitsInFlight(client.state(), id.queue())
+        // A large buffer would also undo the turns of a fair queue, and start elements of a key that is held meanwhile.
+        return queue.hasConcurrentKeys() || ExpectedElements.limitsInFlight(client.state(), id.queue())
                 ? LimitedPrefetch.Limit.BOTH
                 : LimitedPrefetch.Limit.RATE;
+    }
+
+    @Override
+    public boolean hasConcurrentKey() {
+        QueueState queue = replica();
+        return queue != null && queue.hasConcurrentKeys();
     }
 
     /** The queue as this node has applied it. */
