@@ -312,7 +312,8 @@ final class Dispatcher {
      * connection's own sends may occupy it until this queue has room.
      */
     private int wanted() {
-        return client.budget().hasRoom() ? credit() : 1;
+        // The window of a limited queue shrinks with time, so it can have closed since the decision to read.
+        return client.budget().hasRoom() ? Math.max(1, credit()) : 1;
     }
 
     /** Returns the link's credit, limited by the prefetch window and by the backlog of a non-durable subscription. */

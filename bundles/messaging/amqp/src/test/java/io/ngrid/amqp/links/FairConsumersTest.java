@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.qpid.jms.message.JmsMessageSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(180)
 class FairConsumersTest extends LinksFixture {
     private static final DeliverySettings FAIR = DeliverySettings.UNSET.withOption("order", "fair");
+
+    /** A mode of Qpid JMS. */
+    private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
 
     private int queues;
 
@@ -117,6 +121,22 @@ class FairConsumersTest extends LinksFixture {
         List<String> expected = new ArrayList<>(numbers(0, 200));
         expected.addAll(List.of("50", "150"));
         assertThat(seen).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void aLaterMessageOfAConcurrentGroupCanBeAcknowledgedAfterAnEarlierOneHasReturned() throws Exception {
+        DistributedQueue<String> queue = fair(FAIR.withOption("key.in.flight.max", "2"));
+        offerToGroup(queue, "a", numbers(0, 2));
+        MessageConsumer consumer = consumer(connect(Client.QPID).createSession(INDIVIDUAL_ACKNOWLEDGE));
+        Message first = next(consumer);
+        Message second = next(consumer);
+        first.setIntProperty(JmsMessageSupport.JMS_AMQP_ACK_TYPE, JmsMessageSupport.MODIFIED_FAILED);
+        first.acknowledge();
+        second.acknowledge();
+        Message again = next(consumer);
+        assertThat(text(again)).isEqualTo("0");
+        again.acknowledge();
+        await().untilAsserted(() -> assertGone(queue));
     }
 
     @Test
