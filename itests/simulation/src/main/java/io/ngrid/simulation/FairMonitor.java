@@ -42,7 +42,10 @@ final class FairMonitor {
     private final InvariantMonitor monitor;
     private final ModelClock clock = new ModelClock();
     private final NavigableMap<Long, ModelElement> elements = new TreeMap<>();
-    private final Map<Long, Content> deadLetters = new HashMap<>();
+
+    /** A rejected or expired element may return from the dead letters. */
+    private final Map<Long, Content> removed = new HashMap<>();
+
     private final Map<String, ModelKey> keys = new TreeMap<>();
     private final GrantHistory grants = new GrantHistory();
 
@@ -118,7 +121,9 @@ final class FairMonitor {
         for (ModelKey key : keys.values()) {
             if (key.name != null) {
                 note(isFair() && before != order && !key.elements.isEmpty(), MessagingCase.BECAME_FAIR);
-                note(before == DeliveryOrder.FAIR && !isFair() && !key.elements.isEmpty(), MessagingCase.CEASED_TO_BE_FAIR);
+                note(
+                        before == DeliveryOrder.FAIR && !isFair() && !key.elements.isEmpty(),
+                        MessagingCase.CEASED_TO_BE_FAIR);
                 note(slotsBefore > maxSlots && key.usedSlots() > maxSlots, MessagingCase.SLOTS_LOWERED_BELOW_USE);
             }
             define(key);
@@ -160,6 +165,7 @@ final class FairMonitor {
 
     private void remove(ModelElement element) {
         elements.remove(element.sequence);
+        removed.put(element.sequence, element.content);
         ModelKey key = keyOf(element);
         key.remove(element);
         if (key.name == null) { // they lose their turn while none is ready, even within an entry
@@ -191,10 +197,7 @@ final class FairMonitor {
             returned(element, release.delayNanos());
         } else if (action instanceof DeliveryAction.Nack nack) {
             returned(element, nack.delayNanos());
-        } else if (action instanceof DeliveryAction.Reject) {
-            deadLetters.put(element.sequence, element.content);
-            remove(element);
-        } else {
+        } else { // an ack or a rejection
             remove(element);
         }
     }
@@ -215,7 +218,7 @@ final class FairMonitor {
     private void operated(ElementAction action) {
         if (action instanceof ElementAction.Retry retry) {
             ModelElement element =
-                    new ModelElement(retry.sequence(), Objects.requireNonNull(deadLetters.remove(retry.sequence())));
+                    new ModelElement(retry.sequence(), Objects.requireNonNull(removed.remove(retry.sequence())));
             element.redriven = true;
             add(element);
         } else if (action instanceof ElementAction.DeliverNow deliver) {

@@ -37,9 +37,8 @@ final class FairWorkload {
     private static final int CAPACITY = 40;
 
     /** Without a limit on deliveries, no element is delivered alone [Q10]. */
-    private static final QueueSettings PLAIN = QueueSettings.of(QUEUE, "bytes")
-            .withCapacity(CAPACITY)
-            .with(DeliverySettings.UNSET.withMaxDeliveries(0));
+    private static final QueueSettings PLAIN =
+            QueueSettings.of(QUEUE, "bytes").withCapacity(CAPACITY).with(DeliverySettings.UNSET.withMaxDeliveries(0));
 
     private static final List<String> KEY_RATES = List.of("2/1s", "3/1s", "5/1s", "120/1s");
     private static final List<String> QUEUE_RATES = List.of("5/1s", "12/1s", "120/1s");
@@ -121,7 +120,9 @@ final class FairWorkload {
             consume(node, write(node, new DeliveryAction.ReceiveChosen(QUEUE, chosen, anyNanos(), false)));
         } else {
             DeliveryAction.Receive receive = new DeliveryAction.Receive(QUEUE, 1 + random.nextInt(6), anyNanos());
-            consume(node, track(node.client().receiveWaiting(receive, random.nextInt(2) * (500 * MILLI), timeoutNanos)));
+            consume(
+                    node,
+                    track(node.client().receiveWaiting(receive, random.nextInt(2) * (500 * MILLI), timeoutNanos)));
         }
     }
 
@@ -148,7 +149,8 @@ final class FairWorkload {
         OfferOptions options = tenant == 0 ? OfferOptions.NONE : OfferOptions.NONE.withOrderingKey("tenant-" + tenant);
         options = random.nextInt(6) == 0 ? options.withPriority(random.nextBoolean() ? 1 : 8) : options;
         options = random.nextInt(8) == 0 ? options.withDelay(Duration.ofNanos(anyNanos())) : options;
-        options = random.nextInt(8) == 0 ? options.withTimeToLive(options.delay().plusNanos(2 * anyNanos())) : options;
+        options =
+                random.nextInt(8) == 0 ? options.withTimeToLive(options.delay().plusNanos(2 * anyNanos())) : options;
         long value = recorder.newValue();
         byte[] body = Envelope.wrap(Values.encode(value, 0), options);
         monitor.contents.put(value, new ModelElement.Content(value, options, body.length));
@@ -232,7 +234,8 @@ final class FairWorkload {
     void checkWithoutFaults(SimulatedNode node) {
         while (monitor.size() > 0) {
             CompletableFuture<GridClient.WriteResult> receive = node.client()
-                    .receiveWaiting(new DeliveryAction.Receive(QUEUE, 8, 10 * SECOND), STALL_NANOS + SECOND, 5 * SECOND);
+                    .receiveWaiting(
+                            new DeliveryAction.Receive(QUEUE, 8, 10 * SECOND), STALL_NANOS + SECOND, 5 * SECOND);
             cluster.time().tryRunUntil(() -> receive.isDone() || monitor.size() == 0, STALL_NANOS);
             List<DeliveryRef> held =
                     receive.isDone() && !receive.isCompletedExceptionally() ? deliveries(receive.join()) : List.of();

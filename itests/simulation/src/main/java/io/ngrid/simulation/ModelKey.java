@@ -123,7 +123,8 @@ final class ModelKey {
 
     /** Whether an earlier element waits for a retry. */
     boolean hasRetryBefore(ModelElement element) {
-        return elements.stream().anyMatch(other -> other.returned && other.due != 0 && other.sequence < element.sequence);
+        return elements.stream()
+                .anyMatch(other -> other.returned && other.due != 0 && other.sequence < element.sequence);
     }
 
     /** Returns an element to the queue. In a serial key, the later leases end with it [Q41]. */

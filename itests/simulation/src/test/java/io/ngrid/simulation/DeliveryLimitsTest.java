@@ -79,7 +79,8 @@ class DeliveryLimitsTest {
     }
 
     private static QueueAction.OfferWith keyedOffer(String key) {
-        return new QueueAction.OfferWith(QUEUE, Envelope.wrap(new byte[8], OfferOptions.NONE.withOrderingKey(key)), null, 0);
+        return new QueueAction.OfferWith(
+                QUEUE, Envelope.wrap(new byte[8], OfferOptions.NONE.withOrderingKey(key)), null, 0);
     }
 
     private Result write(Action action) {
@@ -149,7 +150,14 @@ class DeliveryLimitsTest {
 
     /** Each call takes longer than an interval, so the consumer must get the grants that have passed meanwhile. */
     @ParameterizedTest
-    @CsvSource({"delivery.rate, 50, 0", "delivery.rate, 0, 25", "delivery.rate, 50, 25", "key.rate, 50, 0", "key.rate, 0, 25", "key.rate, 50, 25"})
+    @CsvSource({
+        "delivery.rate, 50, 0",
+        "delivery.rate, 0, 25",
+        "delivery.rate, 50, 25",
+        "key.rate, 50, 0",
+        "key.rate, 0, 25",
+        "key.rate, 50, 25"
+    })
     void slowReceivesReachMostOfTheRate(String key, long roundTripMillis, long fsyncMillis) {
         start(fair(key, "20/1s", "key.in.flight.max", "100"), 0);
         offerWithKey("tenant", 300);
@@ -236,7 +244,9 @@ class DeliveryLimitsTest {
             cluster.time().runFor(60 * MILLI);
             assertThat(starts).hasSize(next + 1);
             cluster.time().runFor(SECOND / 2);
-            assertThat(committed() - before).as("a receive and its acknowledgement").isLessThanOrEqualTo(2);
+            assertThat(committed() - before)
+                    .as("a receive and its acknowledgement")
+                    .isLessThanOrEqualTo(2);
         }
     }
 
@@ -263,11 +273,15 @@ class DeliveryLimitsTest {
     }
 
     private boolean isConverting() {
-        return Objects.requireNonNull(cluster.monitor().states.latest().queue(QUEUE)).isConverting();
+        return Objects.requireNonNull(cluster.monitor().states.latest().queue(QUEUE))
+                .isConverting();
     }
 
     private SimulatedNode follower(SimulatedNode leader) {
-        return cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
+        return cluster.nodes().stream()
+                .filter(node -> !node.equals(leader))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

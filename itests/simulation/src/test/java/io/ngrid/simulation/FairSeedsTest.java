@@ -32,8 +32,11 @@ class FairSeedsTest {
         CASES.forEach(each -> missingRuns.put(each, RUNS_PER_CASE));
         seeds().takeWhile(seed -> !missingRuns.isEmpty()).forEach(seed -> {
             Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
-            assertThat(outcome.rule()).as("seed %d: %s", seed, outcome.message()).isNull();
-            outcome.cases().forEach(each -> missingRuns.computeIfPresent(each, (key, runs) -> runs == 1 ? null : runs - 1));
+            assertThat(outcome.rule())
+                    .as("seed %d: %s", seed, outcome.message())
+                    .isNull();
+            outcome.cases()
+                    .forEach(each -> missingRuns.computeIfPresent(each, (key, runs) -> runs == 1 ? null : runs - 1));
         });
         assertThat(missingRuns).isEmpty();
     }

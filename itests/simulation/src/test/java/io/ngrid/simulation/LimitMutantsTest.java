@@ -41,7 +41,12 @@ class LimitMutantsTest {
                             "after"),
                     SEEDS),
             new MutationCase(
-                    Mutant.of("262", "idle time saves allowance", STATE + "queue/Grants.java", "Math.max(due, demand - rate.toleranceNanos())", "due"),
+                    Mutant.of(
+                            "262",
+                            "idle time saves allowance",
+                            STATE + "queue/Grants.java",
+                            "Math.max(due, demand - rate.toleranceNanos())",
+                            "due"),
                     TEST + "idleTimeAndPausesSaveNoAllowance"),
             new MutationCase(
                     Mutant.of(
