@@ -104,11 +104,11 @@ public final class Mutants {
             Map.entry("86", 30L),
             Map.entry("87", 80L),
             Map.entry("250", 30L),
-            Map.entry("300", 12_000_001L),
-            Map.entry("301", 12_000_001L),
-            Map.entry("302", 12_000_001L),
-            Map.entry("303", 12_000_001L),
-            Map.entry("304", 12_000_001L),
+            Map.entry("300", 12_000_113L),
+            Map.entry("301", 12_000_113L),
+            Map.entry("302", 12_000_098L),
+            Map.entry("303", 12_000_098L),
+            Map.entry("304", 12_000_043L),
             Map.entry("49", 8L),
             Map.entry("51", 3L));
 
