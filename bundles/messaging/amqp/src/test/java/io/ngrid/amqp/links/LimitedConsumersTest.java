@@ -476,6 +476,24 @@ class LimitedConsumersTest extends LinksFixture {
         assertInFlight(queue);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"consumer", "session", "connection"})
+    void aReceiveWaitsOnlyUntilAClose(String closed) throws Exception {
+        limited(IN_FLIGHT, "2", 1);
+        Connection connection = connect(Client.NGRID, 2);
+        Session session = connection.createSession();
+        MessageConsumer consumer = consumer(session);
+        next(consumer);
+        FutureTask<Message> waiting = receiveInBackground(consumer);
+        awaitQuietLog();
+
+        Map.of("consumer", consumer, "session", session, "connection", connection)
+                .get(closed)
+                .close();
+
+        assertThat(waiting.get()).isNull();
+    }
+
     @Test
     void stockQpidJmsPrefetchesOneMessage() throws Exception {
         DistributedQueue<String> queue = limited(IN_FLIGHT, "5", 10);

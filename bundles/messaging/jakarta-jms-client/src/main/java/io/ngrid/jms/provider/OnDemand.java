@@ -68,9 +68,9 @@ final class OnDemand {
      * and makes none while a stop has restored the prefetch.
      */
     void resumeAfterStop(JmsConsumerInfo consumer, Limit limit, Supplier<Buffers> current) {
-        if (!QpidSessionAccess.isStarted(consumer)) {
+        if (QpidSessionAccess.isStopped(consumer)) {
             Limit untilStarted =
-                    Limit.after(interrupted -> QpidSessionAccess.isStarted(consumer), Duration.ZERO, "it has started");
+                    Limit.after(interrupted -> !QpidSessionAccess.isStopped(consumer), Duration.ZERO, "it has started");
             var unused = lifetime.await(limit.or(untilStarted), result -> {});
         }
         if (consumer.getPrefetchSize() > 0) {
@@ -92,7 +92,7 @@ final class OnDemand {
     }
 
     private synchronized boolean mayEnter(JmsConsumerInfo consumer) {
-        return stops == 0 && !consumer.isClosed() && QpidSessionAccess.isStarted(consumer);
+        return stops == 0 && !consumer.isClosed() && !QpidSessionAccess.isStopped(consumer);
     }
 
     private synchronized boolean trySwitch(JmsConsumerInfo consumer) {

@@ -98,9 +98,11 @@ final class QpidSessionAccess {
                 && map(PARTICIPANTS, transaction).isEmpty();
     }
 
-    /** Whether a consumer passes messages to its application. Its connection reports a start before this is true. */
-    static boolean isStarted(JmsConsumerInfo consumer) {
-        return read(MESSAGES, consumer.getDispatcher()) instanceof MessageQueue messages && messages.isRunning();
+    /** Whether an open consumer withholds its messages. Its connection reports a start before that ends. */
+    static boolean isStopped(JmsConsumerInfo consumer) {
+        return read(MESSAGES, consumer.getDispatcher()) instanceof MessageQueue messages
+                && !messages.isRunning()
+                && !messages.isClosed();
     }
 
     static @Nullable Object listener(JmsMessageConsumer consumer) {
