@@ -172,7 +172,8 @@ public record DeliverySettings(
      *     {@code null} for unset
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
-        return withOption(ORDER, null).copy(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
+        return withOption(ORDER, null)
+                .copy(maxDeliveries, elementTtl, capacityBytes, value, deadLetters, dedupWindow, topic, filter);
     }
 
     /**

@@ -246,7 +246,9 @@ class LimitOperationsTest {
         DistributedQueue<String> queue = node.queue(name, Codecs.string());
         assertThat(queue.size()).isEqualTo(495);
         assertThat(queue.deadLetters(0, 10)).hasSize(5);
-        assertThat(options(name)).isEqualTo(Map.of(RATE, "1/1d", IN_FLIGHT, "1", "order", "fair", "key.rate", "2/1h", "key.in.flight.max", "3"));
+        assertThat(options(name))
+                .isEqualTo(Map.of(
+                        RATE, "1/1d", IN_FLIGHT, "1", "order", "fair", "key.rate", "2/1h", "key.in.flight.max", "3"));
         assertThat(queue.pollBatch(10)).containsExactly("5");
     }
 

@@ -124,7 +124,8 @@ class TenantsExampleTest {
     void thePageShowsTheTestedCode() {
         String test = Manual.read("itests/architecture/src/test/java/io/ngrid/architecture/TenantsExampleTest.java")
                 .replace("recording(worker)", "worker");
-        assertThat(Manual.matches(Pattern.compile("(?ms)^```java\n(.*?)^```$"), Manual.read("docs/java/fair-queues.md")))
+        assertThat(Manual.matches(
+                        Pattern.compile("(?ms)^```java\n(.*?)^```$"), Manual.read("docs/java/fair-queues.md")))
                 .hasSize(3)
                 .allSatisfy(block -> assertThat(test).containsIgnoringWhitespaces(block.group(1)));
     }
@@ -148,7 +149,8 @@ class TenantsExampleTest {
         DeliveryListener<String> worker = delivery -> {
             HttpResponse<Void> response = callPartner(delivery.orderingKey().orElseThrow(), delivery.element());
             if (response.statusCode() == 429) {
-                long seconds = response.headers().firstValueAsLong("Retry-After").orElse(30);
+                long seconds =
+                        response.headers().firstValueAsLong("Retry-After").orElse(30);
                 delivery.release(Duration.ofSeconds(seconds));
             } else if (response.statusCode() >= 300) {
                 throw new IOException("the partner answered " + response.statusCode());
@@ -160,7 +162,8 @@ class TenantsExampleTest {
 
     private DeliveryListener<String> recording(DeliveryListener<String> worker) {
         return delivery -> {
-            grants.add(new Grant(delivery.orderingKey().orElseThrow(), delivery.id().receipt()));
+            grants.add(new Grant(
+                    delivery.orderingKey().orElseThrow(), delivery.id().receipt()));
             worker.onDelivery(delivery);
         };
     }
@@ -176,7 +179,8 @@ class TenantsExampleTest {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String tenant = Objects.requireNonNull(exchange.getRequestURI().getPath()).substring(1);
+            String tenant =
+                    Objects.requireNonNull(exchange.getRequestURI().getPath()).substring(1);
             int status = tenant.equals(REFUSED) && hasRefused.compareAndSet(false, true) ? 429 : 200;
             String request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             received.add(new Call(tenant, request, status, System.nanoTime()));

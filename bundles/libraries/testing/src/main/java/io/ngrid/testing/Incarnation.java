@@ -203,7 +203,9 @@ final class Incarnation {
             QueueState queue = before.queue(name);
             if (queue != null
                     && DeliveryLimits.receivable(queue, before.time(), 1) > 0
-                    && (DeliveryLimits.rate(queue) != null || Settings.KEY_RATE.isSet(queue.settings().deliveries()) || expiresBy(queue, before.time() + left))) {
+                    && (DeliveryLimits.rate(queue) != null
+                            || Settings.KEY_RATE.isSet(queue.settings().deliveries())
+                            || expiresBy(queue, before.time() + left))) {
                 receipts.put(name, queue.totals().receipts());
             }
         }

@@ -146,7 +146,8 @@ class FairQueuesTest {
         })) {
             await().until(() -> !seen.isEmpty());
             try {
-                assertThat(queue.receive(Duration.ofSeconds(30), HOUR).map(Delivery::element)).contains("a2");
+                assertThat(queue.receive(Duration.ofSeconds(30), HOUR).map(Delivery::element))
+                        .contains("a2");
             } finally {
                 finish.countDown();
             }
@@ -157,9 +158,12 @@ class FairQueuesTest {
     void aBatchCanHaveAsManyElementsOfAKeyAsItHasSlots() {
         DistributedQueue<String> queue = queue(TWO_SLOTS, "a1");
         List<List<String>> batches = new CopyOnWriteArrayList<>();
-        BatchListener<String> listener = batch -> batches.add(batch.stream().map(Delivery::element).toList());
-        try (QueueConsumer worker = queue.consume(ConsumerSettings.DEFAULT.withBatch(2, Duration.ofSeconds(30)), listener)) {
-            await().until(() -> !queue.admin().list(ElementState.IN_FLIGHT, 0, 1).elements().isEmpty());
+        BatchListener<String> listener =
+                batch -> batches.add(batch.stream().map(Delivery::element).toList());
+        try (QueueConsumer worker =
+                queue.consume(ConsumerSettings.DEFAULT.withBatch(2, Duration.ofSeconds(30)), listener)) {
+            await().until(() ->
+                    !queue.admin().list(ElementState.IN_FLIGHT, 0, 1).elements().isEmpty());
             offer(queue, "a2");
             await().until(() -> !batches.isEmpty());
         }
@@ -183,9 +187,11 @@ class FairQueuesTest {
     void aFileNeedsTheFairOrderForALimitPerKey(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("io.ngrid.queue-calls.cfg");
         Files.writeString(file, "name = calls\norder = normal\nkey.rate = 1/1m\n");
-        assertThatThrownBy(() -> grid.queue(file, Codecs.string())).hasMessageContaining("only together with order = fair");
+        assertThatThrownBy(() -> grid.queue(file, Codecs.string()))
+                .hasMessageContaining("only together with order = fair");
         Files.writeString(file, "name = calls\norder = fair\nkey.in.flight.max = none\n");
-        assertThatThrownBy(() -> grid.queue(file, Codecs.string())).hasMessageContainingAll("key.in.flight.max", "from 1");
+        assertThatThrownBy(() -> grid.queue(file, Codecs.string()))
+                .hasMessageContainingAll("key.in.flight.max", "from 1");
         Files.writeString(file, "name = calls\norder = Fair\nkey.rate = 1/1m\n");
         DistributedQueue<String> queue = grid.queue(file, Codecs.string());
         offer(queue, "a1 a2 b1");
@@ -193,13 +199,15 @@ class FairQueuesTest {
     }
 
     private DistributedQueue<String> queue(DeliverySettings settings, String elements) {
-        DistributedQueue<String> queue = grid.queue(QueueSettings.of("calls", "string").with(settings), Codecs.string());
+        DistributedQueue<String> queue =
+                grid.queue(QueueSettings.of("calls", "string").with(settings), Codecs.string());
         offer(queue, elements);
         return queue;
     }
 
     private static void offer(DistributedQueue<String> queue, String elements) {
-        queue.offerAll(List.of(elements.split(" ")), element -> OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
+        queue.offerAll(
+                List.of(elements.split(" ")), element -> OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
     }
 
     private void change(UnaryOperator<DeliverySettings> change) {

@@ -261,8 +261,7 @@ public final class Settings {
                             .requiring(ORDER, FAIR)
                             .fromLevel(15)
                             .storedAtBit(12),
-                    KEY_RATE
-                            .setting()
+                    KEY_RATE.setting()
                             .described(
                                     "With order = fair, the maximum number of deliveries per period for each ordering key, such as 10/1s; none for no limit.")
                             .requiring(ORDER, FAIR)

@@ -71,7 +71,8 @@ final class LeasingReader implements QueueReader {
             if (lag != null) {
                 lag.reading();
             }
-            // One receive can lease several elements of a strict queue, and the client would process them even if the first fails.
+            // One receive can lease several elements of a strict queue, and the client would process them even if the
+            // first fails.
             int allowed = hasOrder(node, DeliveryOrder.STRICT) ? 1 : count;
             return chooses
                     ? choose(node, allowed, waits, stop)
@@ -106,9 +107,12 @@ final class LeasingReader implements QueueReader {
         if (node == null || chooses() || !hasOrder(node, DeliveryOrder.FAIR)) {
             return receiveFollowing(held, max);
         }
-        // Followers take no turns [Q58], so a consumer that preferred them would stay with one group for as long as that has a backlog.
+        // Followers take no turns [Q58], so a consumer that preferred them would stay with one group for as long as
+        // that has a backlog.
         return read(max, CompletableFuture.completedFuture(null))
-                .thenCompose(batch -> batch.items().isEmpty() ? receiveFollowing(held, max) : CompletableFuture.completedFuture(batch));
+                .thenCompose(batch -> batch.items().isEmpty()
+                        ? receiveFollowing(held, max)
+                        : CompletableFuture.completedFuture(batch));
     }
 
     private CompletableFuture<ReadResult> receiveFollowing(List<Delivery<byte[]>> held, int max) {

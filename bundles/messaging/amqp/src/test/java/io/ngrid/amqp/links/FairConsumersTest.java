@@ -68,7 +68,9 @@ class FairConsumersTest extends LinksFixture {
                 overtaking++;
             }
             session.commit();
-            assertThat(overtaking).as("beyond the prefetched messages and one read").isLessThanOrEqualTo(2 * ahead + 4);
+            assertThat(overtaking)
+                    .as("beyond the prefetched messages and one read")
+                    .isLessThanOrEqualTo(2 * ahead + 4);
         }
     }
 

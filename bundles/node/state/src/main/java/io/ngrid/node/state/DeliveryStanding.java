@@ -108,7 +108,8 @@ public final class DeliveryStanding {
                 continue;
             }
             long follower = follower(indexed, id, replica.time());
-            if (indexed.totals().receipts() < id.receipt() || (follower != 0 && isDue(indexed, follower, replica.time()))) {
+            if (indexed.totals().receipts() < id.receipt()
+                    || (follower != 0 && isDue(indexed, follower, replica.time()))) {
                 return Followers.DUE;
             } else if (follower != 0) {
                 waiting.add(follower);
@@ -119,7 +120,8 @@ public final class DeliveryStanding {
 
     private static long follower(QueueState queue, DeliveryId id, long now) {
         DeliveryRecord lease = lease(queue, new DeliveryRef("", id.queue(), id.sequence(), id.receipt()));
-        // A gateway would prefetch the groups of a limited queue [Q56]. In a fair one, it follows them only if no other element is ready.
+        // A gateway would prefetch the groups of a limited queue [Q56]. In a fair one, it follows them only if no other
+        // element is ready.
         boolean isFollowed = queue.isFair() ? DeliveryLimits.inFlightRoom(queue) > 0 : !DeliveryLimits.applyTo(queue);
         return lease != null && lease.orderingKey() != 0 && isFollowed && !queue.isBlocked() && queue.origin() == null
                 ? Receives.follower(queue, lease.orderingKey(), now)

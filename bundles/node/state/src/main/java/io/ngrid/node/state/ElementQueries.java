@@ -89,7 +89,8 @@ final class ElementQueries {
                 ? List.of()
                 : query.sequences().stream()
                         .limit(QueueAdmin.MAX_PAGE)
-                        .filter(sequence -> queue.isReady(sequence) && KeyDeliveries.notBeforeElement(queue, sequence) <= state.time())
+                        .filter(sequence -> queue.isReady(sequence)
+                                && KeyDeliveries.notBeforeElement(queue, sequence) <= state.time())
                         .toList();
         return new Answer.Listing(
                 queue.created(),

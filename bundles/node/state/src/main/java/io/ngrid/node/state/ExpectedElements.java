@@ -131,7 +131,9 @@ public final class ExpectedElements {
     }
 
     private static void report(QueueAction.Adding offer, QueueState queue, ObjIntConsumer<String> expected) {
-        if (queue.isBlocked() || Settings.limitsDeliveries(queue.settings().deliveries()) || !queue.hasRoom(offer.count(), offer.bytes())) {
+        if (queue.isBlocked()
+                || Settings.limitsDeliveries(queue.settings().deliveries())
+                || !queue.hasRoom(offer.count(), offer.bytes())) {
             return;
         }
         boolean ordered = queue.isStrict()

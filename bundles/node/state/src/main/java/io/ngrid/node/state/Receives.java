@@ -76,7 +76,10 @@ final class Receives {
         int allowed = allowed(queue, max);
         QueueState after = queue;
         for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.deliverable(action.sequences(), now)) {
-            if (hasRoom(allowed) && after.isReady(sequence) && (!queue.isStrict() || after.readyFrom(0) == sequence) && KeyDeliveries.notBeforeElement(after, sequence) <= now) {
+            if (hasRoom(allowed)
+                    && after.isReady(sequence)
+                    && (!queue.isStrict() || after.readyFrom(0) == sequence)
+                    && KeyDeliveries.notBeforeElement(after, sequence) <= now) {
                 after = lease(after, sequence, action, 0);
             }
         }
@@ -99,7 +102,8 @@ final class Receives {
                 addFollower(after, new Holder(lease.orderingKey(), held.sequence()), holdersByFollower);
             }
         }
-        long allowed = Math.min(Math.min(action.max(), DeliveryExecution.MAX_RECEIVE), DeliveryLimits.forFollowers(queue, now));
+        long allowed = Math.min(
+                Math.min(action.max(), DeliveryExecution.MAX_RECEIVE), DeliveryLimits.forFollowers(queue, now));
         while (!holdersByFollower.isEmpty() && hasRoom(allowed)) {
             Map.Entry<Long, Holder> next = holdersByFollower.pollFirstEntry();
             after = lease(after, next.getKey(), action, next.getValue().sequence());
@@ -190,7 +194,9 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         execution.store(
-                queue, DeliveryLimits.granted(after, sequences.size(), now, execution.level()).received(redelivered));
+                queue,
+                DeliveryLimits.granted(after, sequences.size(), now, execution.level())
+                        .received(redelivered));
         return new Result.Received(queue.created(), receipt(queue), sequences, attempts);
     }
 }

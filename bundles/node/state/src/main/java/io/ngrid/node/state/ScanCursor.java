@@ -93,7 +93,9 @@ public final class ScanCursor {
         }
 
         List<Long> sequences() {
-            return Stream.concat(due.stream(), waiting.stream().map(Waiting::sequence)).limit(max).toList();
+            return Stream.concat(due.stream(), waiting.stream().map(Waiting::sequence))
+                    .limit(max)
+                    .toList();
         }
     }
 
@@ -123,8 +125,7 @@ public final class ScanCursor {
     }
 
     /** Also joins the ranges that it passes, and forgets those without a ready element. */
-    private void collect(
-            GridState state, QueueState queue, int priority, LongPredicate unwanted, Candidates found) {
+    private void collect(GridState state, QueueState queue, int priority, LongPredicate unwanted, Candidates found) {
         TreeMap<Long, Long> ranges = skipped.get(priority);
         long previous = NONE; // the start of the range that ends at from
         long from = 0;

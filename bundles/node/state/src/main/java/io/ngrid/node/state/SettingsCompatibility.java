@@ -44,7 +44,9 @@ public final class SettingsCompatibility {
             if (difference == null) {
                 difference = difference(
                         subject,
-                        setting.type() == DeliveryOrder.class && level < FeatureLevel.FAIR_QUEUES ? "strict order" : setting.label(),
+                        setting.type() == DeliveryOrder.class && level < FeatureLevel.FAIR_QUEUES
+                                ? "strict order"
+                                : setting.label(),
                         shown(setting.get(existing), level),
                         shown(setting.get(requested), level));
             }

@@ -49,7 +49,8 @@ final class FairGrid {
     }
 
     Result set(DeliverySettings settings) {
-        return run(new CatalogAction.DefineQueue(Settings.normalized(queue().settings().with(settings)), true));
+        return run(new CatalogAction.DefineQueue(
+                Settings.normalized(queue().settings().with(settings)), true));
     }
 
     /** Offers one element for each character. */

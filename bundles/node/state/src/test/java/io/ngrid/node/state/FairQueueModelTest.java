@@ -67,7 +67,10 @@ class FairQueueModelTest {
             }
             fair = new FairGrid(settings.with(anySettings()));
             for (int i = 0; i < filler; i++) {
-                fair.offer(i % 100 == 0 ? anyKey() : "filler" + i, OfferOptions.NONE.withPriority(i % 100 == 0 ? 4 : 0), 0);
+                fair.offer(
+                        i % 100 == 0 ? anyKey() : "filler" + i,
+                        OfferOptions.NONE.withPriority(i % 100 == 0 ? 4 : 0),
+                        0);
             }
             replica = fair.grid.state;
             replicated = fair.grid.log.size();
@@ -111,9 +114,8 @@ class FairQueueModelTest {
         private void act() {
             int kind = random.nextInt(100);
             if (kind < 38) {
-                OfferOptions options = random.nextInt(6) == 0
-                        ? OfferOptions.NONE.withPriority(random.nextInt(10))
-                        : OfferOptions.NONE;
+                OfferOptions options =
+                        random.nextInt(6) == 0 ? OfferOptions.NONE.withPriority(random.nextInt(10)) : OfferOptions.NONE;
                 fair.offer(
                         anyKey(),
                         random.nextInt(10) == 0 ? options.withTimeToLive(Duration.ofSeconds(4)) : options,
@@ -142,12 +144,13 @@ class FairQueueModelTest {
                 return;
             }
             leased.remove(delivery);
-            fair.run(switch (kind) {
-                case 2, 3 -> new DeliveryAction.Nack(delivery, anyDelay(), random.nextBoolean(), "");
-                case 4 -> new DeliveryAction.Release(delivery, 1 + anyDelay());
-                case 5 -> new DeliveryAction.Reject(delivery, "");
-                default -> new DeliveryAction.Ack(delivery);
-            });
+            fair.run(
+                    switch (kind) {
+                        case 2, 3 -> new DeliveryAction.Nack(delivery, anyDelay(), random.nextBoolean(), "");
+                        case 4 -> new DeliveryAction.Release(delivery, 1 + anyDelay());
+                        case 5 -> new DeliveryAction.Reject(delivery, "");
+                        default -> new DeliveryAction.Ack(delivery);
+                    });
         }
 
         private Action anyOtherAction() {
@@ -170,17 +173,25 @@ class FairQueueModelTest {
             if (random.nextInt(filler == 0 ? 5 : 15) == 0) {
                 replica = StateCodecTest.read(StateCodecTest.write(fair.grid.state));
                 assertThat(replica.queues().equals(fair.grid.state.queues())).isTrue();
-                assertThat(replica.expiry().deadlines()).isEqualTo(fair.grid.state.expiry().deadlines());
+                assertThat(replica.expiry().deadlines())
+                        .isEqualTo(fair.grid.state.expiry().deadlines());
             }
             assertThat(fair.grid.state.queuesMemory().bytes())
-                    .isEqualTo(fair.grid.state.queues().values().map(QueueState::memoryBytes).sum().longValue());
+                    .isEqualTo(fair.grid
+                            .state
+                            .queues()
+                            .values()
+                            .map(QueueState::memoryBytes)
+                            .sum()
+                            .longValue());
         }
 
         private void checkKeys(QueueState queue) {
             Map<Long, List<DeliveryRecord>> keys = new HashMap<>();
-            queue.recordsFrom(0).forEachRemaining((RecordedElement element) -> keys.computeIfAbsent(
-                            element.record().orderingKey(), key -> new ArrayList<>())
-                    .add(element.record()));
+            queue.recordsFrom(0)
+                    .forEachRemaining((RecordedElement element) -> keys.computeIfAbsent(
+                                    element.record().orderingKey(), key -> new ArrayList<>())
+                            .add(element.record()));
             keys.remove(0L);
             keys.values().forEach(records -> checkKey(queue, records));
             if (queue.isFair() && filler == 0) {
@@ -197,8 +208,10 @@ class FairQueueModelTest {
                 return;
             }
             assertThat(ready).as("%s", records).isLessThan(2);
-            long slots = Objects.requireNonNull(Settings.KEY_IN_FLIGHT_MAX.get(queue.settings().deliveries()));
-            boolean expiring = records.stream().anyMatch(record -> record.status() == Status.DELAYED && record.deadline() <= fair.grid.now());
+            long slots = Objects.requireNonNull(
+                    Settings.KEY_IN_FLIGHT_MAX.get(queue.settings().deliveries()));
+            boolean expiring = records.stream()
+                    .anyMatch(record -> record.status() == Status.DELAYED && record.deadline() <= fair.grid.now());
             assertThat(blocked > 0 && ready == 0 && inFlight < slots && !expiring)
                     .as("a free slot is unused: %s", records)
                     .isFalse();

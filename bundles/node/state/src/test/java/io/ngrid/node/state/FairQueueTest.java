@@ -84,7 +84,8 @@ class FairQueueTest {
     void aPollTakesSeveralTurnsOfAKey() {
         FairGrid grid = new FairGrid(FAIR);
         grid.offer("aaa------bbb");
-        assertThat(grid.namesOf(grid.run(new QueueAction.Poll("q", 9)).elements())).isEqualTo("a-ba-ba-b");
+        assertThat(grid.namesOf(grid.run(new QueueAction.Poll("q", 9)).elements()))
+                .isEqualTo("a-ba-ba-b");
     }
 
     @Test
@@ -183,7 +184,8 @@ class FairQueueTest {
     void chosenElementsAreExemptFromTurns() {
         FairGrid grid = new FairGrid(FAIR);
         grid.offer("abc");
-        assertThat(grid.run(new DeliveryAction.ReceiveChosen("q", List.of(3L), LEASE)).elements())
+        assertThat(grid.run(new DeliveryAction.ReceiveChosen("q", List.of(3L), LEASE))
+                        .elements())
                 .containsExactly(3L);
     }
 
@@ -289,6 +291,17 @@ class FairQueueTest {
         grid.ack(held.subList(1, 2));
         assertThat(grid.receive(9)).isEmpty();
         grid.pass(6 * SECOND);
+        assertThat(grid.receive(9)).extracting(DeliveryRef::sequence).containsExactly(1L);
+    }
+
+    @Test
+    void aRedrivenElementStaysFirstWhenItsKeyGetsOneSlot() {
+        FairGrid grid = new FairGrid(THREE_SLOTS);
+        grid.offer("a");
+        grid.offer("a", OfferOptions.NONE, SECOND);
+        grid.run(new DeliveryAction.Reject(grid.receive(1).get(0), ""));
+        grid.run(new DeliveryAction.Redrive("q", 1));
+        grid.set(FAIR);
         assertThat(grid.receive(9)).extracting(DeliveryRef::sequence).containsExactly(1L);
     }
 

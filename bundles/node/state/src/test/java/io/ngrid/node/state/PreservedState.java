@@ -370,7 +370,11 @@ final class PreservedState {
                     s -> keyed(s).settings().deliveries().options(),
                     "{dead.letters.max=5, delivery.rate=1/30h, in.flight.max=9, key.rate=1/25h, order=fair, redelivery.delay.first=1500ms}"),
             new Row("DeliveryState.grants", s -> left(s, DeliveryLimits.nextGrant(keyed(s), s.time())), 17, 0),
-            new Row("DeliveryState.fairness", s -> left(s, Math.max(s.time(), KeyDeliveries.notBefore(keyed(s), hash("a")))), 12, 0),
+            new Row(
+                    "DeliveryState.fairness",
+                    s -> left(s, Math.max(s.time(), KeyDeliveries.notBefore(keyed(s), hash("a")))),
+                    12,
+                    0),
             same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
             same("DedupKeys.byAge", s -> keyed(s).dedupKeyCount(), 2),
             same("DedupKeys.byAge", s -> List.copyOf(keyTimes(s).keySet()), List.of(OLD_KEY, YOUNG_KEY)),

@@ -428,7 +428,9 @@ final class WakeScheduler {
 
     /** The number of wakes that the keys of a fair queue allow, up to the room for elements in flight [Q59]. */
     private long withinKeyLimits(WaitList list, QueueState queue, long room, long now) {
-        long waiters = list.waiters.values().stream().mapToLong(count -> Math.min(MAX_OUTSTANDING, count)).sum();
+        long waiters = list.waiters.values().stream()
+                .mapToLong(count -> Math.min(MAX_OUTSTANDING, count))
+                .sum();
         long wanted = Math.min(room, list.outstanding.size() + waiters);
         long grantable = KeyDeliveries.grantable(queue, now, wanted);
         if (grantable < Math.min(wanted, queue.available()) && waiters > 0) {

@@ -117,8 +117,10 @@ public final class Backlog {
         }
         // In a fair queue, a ready element merely waits for its turn or for its key's rate.
         blockers.removeIf(sequence -> queue.isFair() && queue.isReady(sequence) && !keepsFailing(sequence));
-        return blockers.isEmpty() ? NONE : Collections.max(
-                blockers, Comparator.comparing(this::keepsFailing).thenComparing(byAge()));
+        return blockers.isEmpty()
+                ? NONE
+                : Collections.max(
+                        blockers, Comparator.comparing(this::keepsFailing).thenComparing(byAge()));
     }
 
     private boolean blocksOthers(long sequence) {

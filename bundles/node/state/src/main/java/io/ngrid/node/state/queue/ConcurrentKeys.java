@@ -39,7 +39,8 @@ final class ConcurrentKeys {
             return after;
         }
         after = after.withIndexedKeys();
-        // An expired element also ends the loop. Its removal changes the key again, so the limit on transitions applies [Q7].
+        // An expired element also ends the loop. Its removal changes the key again, so the limit on transitions applies
+        // [Q7].
         for (long next = firstBlocked(after, key); next != 0; next = firstBlocked(after, key)) {
             after = after.activated(next, now, level);
             if (!Objects.requireNonNull(after.record(next)).awaitsRepair()) {

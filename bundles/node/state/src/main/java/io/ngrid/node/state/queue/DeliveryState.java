@@ -62,7 +62,7 @@ record DeliveryState(
                 + 16L * offerTimes.times().length
                 + sizes.bySequence().memoryBytes()
                 + ordering.memoryBytes()
- + fairness.memoryBytes()
+                + fairness.memoryBytes()
                 + dedup.byAge().memoryBytes();
     }
 
@@ -133,7 +133,7 @@ record DeliveryState(
                 offerTimes,
                 sizes,
                 paused,
-keys,
+                keys,
                 dedup,
                 ownerDeadline,
                 grants,
@@ -161,7 +161,7 @@ keys,
                         dedup,
                         ownerDeadline,
                         grants,
-                fairness);
+                        fairness);
     }
 
     /** Counts a receive that returned elements. */
@@ -355,7 +355,20 @@ keys,
     }
 
     DeliveryState with(Fairness changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, sizes, paused, ordering, dedup, ownerDeadline, grants, changed);
+        return new DeliveryState(
+                early,
+                records,
+                held,
+                totals,
+                expiredBelow,
+                offerTimes,
+                sizes,
+                paused,
+                ordering,
+                dedup,
+                ownerDeadline,
+                grants,
+                changed);
     }
 
     DeliveryState ownedUntil(long deadline) {

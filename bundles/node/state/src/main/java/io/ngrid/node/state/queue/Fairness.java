@@ -24,7 +24,8 @@ record Fairness(
         KeySlots slots,
         KeyConversion conversion,
         List<Long> changed) {
-    static final Fairness NONE = new Fairness(null, Rotation.NONE, KeyGrants.NONE, KeySlots.NONE, KeyConversion.DONE, List.empty());
+    static final Fairness NONE =
+            new Fairness(null, Rotation.NONE, KeyGrants.NONE, KeySlots.NONE, KeyConversion.DONE, List.empty());
 
     /** The state of a queue without elements. */
     static Fairness of(DeliverySettings settings) {
@@ -128,8 +129,9 @@ record Fairness(
         if (!isConcurrent()) {
             return result;
         }
-        KeySlots counted =
-                to == Status.IN_FLIGHT ? slots.leased(key) : from == Status.IN_FLIGHT ? slots.ended(key, sequence) : slots;
+        KeySlots counted = to == Status.IN_FLIGHT
+                ? slots.leased(key)
+                : from == Status.IN_FLIGHT ? slots.ended(key, sequence) : slots;
         return result.with(counted).withChanged(key);
     }
 

@@ -57,7 +57,9 @@ public record KeyConversion(boolean firstPass, long from) {
             return queue.activated(sequence, now, level);
         } else if (!firstPass) {
             return queue.with(fairness.withChanged(record.orderingKey()));
-        } else if (!fairness.isConcurrent() && record.status() != Status.IN_FLIGHT && mustWait(queue, sequence, record)) {
+        } else if (!fairness.isConcurrent()
+                && record.status() != Status.IN_FLIGHT
+                && mustWait(queue, sequence, record)) {
             return queue.taken(sequence, record, record.blocked());
         }
         return fairness.isFair() && record.status() == Status.READY
@@ -67,8 +69,11 @@ public record KeyConversion(boolean firstPass, long from) {
 
     /** Whether an element that is not in flight would share its key's single slot, or overtake an earlier element [Q27]. */
     private static boolean mustWait(QueueState queue, long sequence, DeliveryRecord record) {
-        OrderingKeys.Key key = Objects.requireNonNull(queue.deliveries().ordering().get(record.orderingKey()));
+        OrderingKeys.Key key =
+                Objects.requireNonNull(queue.deliveries().ordering().get(record.orderingKey()));
         long first = key.blocked().first();
-        return !key.followers().isEmpty() || (first != 0 && first < sequence && !record.ttlExempt());
+        return !key.followers().isEmpty()
+                || key.yieldsToRedriven(sequence, record)
+                || (first != 0 && first < sequence && !record.ttlExempt());
     }
 }

@@ -14,9 +14,7 @@ public final class KeyDeliveries {
 
     /** The time from which a key's rate and hold allow its next delivery. */
     public static long notBefore(QueueState queue, long key) {
-        return key == 0 || !queue.isFair()
-                ? 0
-                : Math.max(queue.fairness().nextGrant(key), heldUntil(queue, key));
+        return key == 0 || !queue.isFair() ? 0 : Math.max(queue.fairness().nextGrant(key), heldUntil(queue, key));
     }
 
     /** The same for the key of an element. */
@@ -60,7 +58,8 @@ public final class KeyDeliveries {
 
     private static long grantableOfKey(QueueState queue, long key, long now) {
         Fairness fairness = queue.fairness();
-        OrderingKeys.Key elements = Objects.requireNonNull(queue.deliveries().ordering().get(key));
+        OrderingKeys.Key elements =
+                Objects.requireNonNull(queue.deliveries().ordering().get(key));
         long due = 1L + elements.blocked().size() + elements.redriven().size();
         long count = Math.min(due, fairness.maxSlots() - fairness.slots().usedBy(key));
         DeliveryRate rate = fairness.rate();

@@ -82,6 +82,13 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
             return letter != 0 && (redrivenFirst || other == 0 || letter < other) ? letter : other;
         }
 
+        /** Whether a blocked dead letter that was redriven must precede an element, which has no counted attempt then. */
+        boolean yieldsToRedriven(long sequence, DeliveryRecord element) {
+            return !redriven.isEmpty()
+                    && element.attempts() == 0
+                    && (!element.ttlExempt() || redriven.first() < sequence);
+        }
+
         private boolean hasOthers() {
             return hasBlocked() || !followers.isEmpty();
         }

@@ -343,7 +343,8 @@ public final class QueueCodec {
             long owned = queue.isTemporary() ? block.varint() : DeliveryRecord.NO_DEADLINE;
             long lastGrant = Settings.DELIVERY_RATE.isSet(settings.deliveries()) ? block.varint() : 0;
             Grants grants = new Grants(lastGrant, withFairness ? block.fixed() : 0);
-            KeyConversion conversion = withFairness ? new KeyConversion(block.bool(), block.varint()) : KeyConversion.DONE;
+            KeyConversion conversion =
+                    withFairness ? new KeyConversion(block.bool(), block.varint()) : KeyConversion.DONE;
             long runs = packed ? 0 : block.varint();
             long records = packed ? 0 : block.varint();
             long sizes = packed ? 0 : block.varint();
@@ -358,7 +359,7 @@ public final class QueueCodec {
                                     .paused(paused)
                                     .ownedUntil(owned)
                                     .with(grants)
-.with(Fairness.of(settings.deliveries()).with(conversion))
+                                    .with(Fairness.of(settings.deliveries()).with(conversion))
                                     .with(dedup)
                                     .with(reasons)),
                     size,

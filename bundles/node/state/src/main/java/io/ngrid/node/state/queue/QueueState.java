@@ -271,7 +271,7 @@ public final class QueueState {
 
     public boolean isBlocked() {
         return isPaused()
- || isConverting()
+                || isConverting()
                 || (isStrict() && (deliveries.isBusy() || (damagedCount() > 0 && damagedFrom(0) < readyFrom(0))));
     }
 
@@ -821,7 +821,10 @@ public final class QueueState {
         OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
         DeliveryRecord active = key == null ? null : record(key.active());
         QueueState after = insert(sequence, record).polled(-1);
-        return key == null || active == null || hasConcurrentKeys() || active.status() == DeliveryRecord.Status.IN_FLIGHT
+        return key == null
+                        || active == null
+                        || hasConcurrentKeys()
+                        || active.status() == DeliveryRecord.Status.IN_FLIGHT
                 ? after
                 : after.taken(key.active(), active.blocked());
     }
@@ -837,7 +840,8 @@ public final class QueueState {
 
     public QueueState with(QueueSettings changed) {
         // Checkpoints store the last grant only together with a rate.
-        DeliveryState kept = Settings.DELIVERY_RATE.isSet(changed.deliveries()) ? deliveries : deliveries.with(Grants.NONE);
+        DeliveryState kept =
+                Settings.DELIVERY_RATE.isSet(changed.deliveries()) ? deliveries : deliveries.with(Grants.NONE);
         kept = kept.with(fairness().reconfigured(changed.deliveries(), deliveries));
         return new QueueState(created, changed, head, tail, offered, polled, kept, deadLetters, origin, provenance);
     }
@@ -1122,9 +1126,7 @@ public final class QueueState {
             return this;
         }
         DeliveryRecord active = record(key.active());
-        if (active == null
-                || active.attempts() > 0
-                || (active.ttlExempt() && key.active() < key.redriven().first())) {
+        if (active == null || !key.yieldsToRedriven(key.active(), active)) {
             return this;
         }
         return active.status() == DeliveryRecord.Status.READY
@@ -1142,7 +1144,10 @@ public final class QueueState {
         OrderingKeys.Key key = deliveries.ordering().get(orderingKey);
         long next = key == null ? 0 : ConcurrentKeys.next(this, orderingKey);
         DeliveryRecord record = key == null || next <= (hasConcurrentKeys() ? 0 : key.last()) ? null : record(next);
-        return record != null && !record.isDamaged() && (record.status() == DeliveryRecord.Status.READY || record.blockedOnlyFrom() <= now) && expiry(next, record) > now
+        return record != null
+                        && !record.isDamaged()
+                        && (record.status() == DeliveryRecord.Status.READY || record.blockedOnlyFrom() <= now)
+                        && expiry(next, record) > now
                 ? next
                 : 0;
     }
@@ -1176,7 +1181,10 @@ public final class QueueState {
      */
     public QueueState requeued(long sequence, DeliveryRecord record) {
         OrderingKeys.Key key = record.isOrdered() ? deliveries.ordering().get(record.orderingKey()) : null;
-        if (key != null && (hasConcurrentKeys() ? record.status() == DeliveryRecord.Status.READY : key.active() != sequence || !key.followers().isEmpty())) {
+        if (key != null
+                && (hasConcurrentKeys()
+                        ? record.status() == DeliveryRecord.Status.READY
+                        : key.active() != sequence || !key.followers().isEmpty())) {
             return withHeld(sequence, record.blocked());
         }
         return record.status() == DeliveryRecord.Status.READY ? ready(sequence, record) : withHeld(sequence, record);
@@ -1188,7 +1196,8 @@ public final class QueueState {
             return withSuccessors(now, level);
         }
         QueueState after = withSuccessors(now, level);
-        return Turns.withSharedTurn(after.fairness().changed().isEmpty() ? after : ConcurrentKeys.settle(after, now, level));
+        return Turns.withSharedTurn(
+                after.fairness().changed().isEmpty() ? after : ConcurrentKeys.settle(after, now, level));
     }
 
     private QueueState withSuccessors(long now, int level) {

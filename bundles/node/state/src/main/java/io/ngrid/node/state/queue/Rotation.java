@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param keyed for each priority, the ready elements that have a key; derived
  */
 record Rotation(
-        PackedMap<FairKey> keys, long lastTurn, long sharedTurn, PackedMap<Rotation.Turn> order, List<SequenceSet> keyed) {
+        PackedMap<FairKey> keys,
+        long lastTurn,
+        long sharedTurn,
+        PackedMap<Rotation.Turn> order,
+        List<SequenceSet> keyed) {
     static final Rotation NONE = new Rotation(
             new PackedMap<>(new FairKey.Layout()),
             0,
@@ -66,7 +70,8 @@ record Rotation(
     /** @param nextGrant the log time from which {@code key.rate} allows a delivery; matters only if the key has a ready element */
     Rotation with(long key, FairKey old, FairKey changed, long nextGrant) {
         long at = OrderingKeys.spread(key);
-        return indexed(changed.equals(FairKey.NONE) ? keys.without(at) : keys.with(at, changed), old, changed, nextGrant);
+        return indexed(
+                changed.equals(FairKey.NONE) ? keys.without(at) : keys.with(at, changed), old, changed, nextGrant);
     }
 
     private Rotation indexed(PackedMap<FairKey> newKeys, FairKey old, FairKey changed, long nextGrant) {

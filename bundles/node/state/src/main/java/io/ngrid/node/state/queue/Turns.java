@@ -104,7 +104,8 @@ public final class Turns {
     private static int sharedPriority(QueueState queue) {
         List<SequenceSet> keyed = queue.fairness().rotation().keyed();
         int priority = sharedCount(queue) > 0 ? OfferOptions.MAX_PRIORITY : -1;
-        while (priority >= 0 && queue.readyCount(priority) == keyed.get(priority).count()) {
+        while (priority >= 0
+                && queue.readyCount(priority) == keyed.get(priority).count()) {
             priority--;
         }
         return priority;

@@ -63,7 +63,8 @@ class GrantsTest {
     void idleTimeAllowsNoBurstAndLatenessIsForgotten() {
         Grants grants = Grants.NONE.after(TWENTY, 1, SECOND, true);
         long onTime = grants.intervalNanos(TWENTY, 0);
-        assertThat(grants.allowed(TWENTY, grants.due(TWENTY) + 251 * MILLISECOND)).isEqualTo(1);
+        assertThat(grants.allowed(TWENTY, grants.due(TWENTY) + 251 * MILLISECOND))
+                .isEqualTo(1);
         grants = grants.after(TWENTY, 1, grants.due(TWENTY) + 200 * MILLISECOND, true);
         assertThat(grants.intervalNanos(TWENTY, 0)).isGreaterThan(onTime);
         for (int i = 0; i < 30; i++) {
