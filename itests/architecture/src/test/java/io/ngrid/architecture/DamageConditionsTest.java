@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.message.ManagementMessage;
@@ -134,6 +135,24 @@ class DamageConditionsTest {
         alone.awaitFinding("storage-unrepairable", "node-1");
         assertThat(run(alone, "ngrid:check")).contains("WARN storage-unrepairable node-1");
         assertThat(run(alone, "ngrid:check --ready")).doesNotContain("WARN");
+    }
+
+    @Test
+    void keysWithDamagedElementsAreListed() throws Exception {
+        ports = Ports.free(1);
+        WatchedNode alone = start(1, new MemoryDisk(1));
+        DistributedQueue<String> queue = alone.node.queue("orders", Codecs.string());
+        queue.offer("blocker", OfferOptions.NONE.withOrderingKey("acme"));
+        queue.offer("intact", OfferOptions.NONE.withOrderingKey("acme"));
+        queue.offer("single", OfferOptions.NONE.withOrderingKey("globex"));
+        damage(alone, "blocker", "single");
+        assertThat(run(alone, "ngrid:key-list orders")).contains("acme");
+
+        alone.view.verify();
+        awaitFinding(alone, "element-damaged", "sequences 1, 3");
+        assertThat(run(alone, "ngrid:key-list orders"))
+                .containsPattern("acme +\\| 2 +\\| 0 +\\| 1 +\\| a damaged element")
+                .containsPattern("\\(unreadable\\) +\\| 1 +\\| 0 +\\| 3 +\\| a damaged element");
     }
 
     @Test

@@ -28,6 +28,7 @@ class JConsoleTest {
 
     /** Operations that give a result, and a text that it contains. */
     private static final Map<String, String> USEFUL = Map.ofEntries(
+            Map.entry("Queue.showKeys", "ordering key"),
             Map.entry("Cluster.raiseTokens", "the next token is"),
             Map.entry("Cluster.readEvents", "action="),
             Map.entry("Queue.browse", "ready"),

@@ -58,6 +58,7 @@ final class ManagementOperations {
                     "event-list",
                     "lock-list"),
             reads("log-verify", "queue-list", "queue-info q", "queue-browse q", "element-list q"),
+            reads("key-list q", "Queue.showKeys 0", "GET queue/keys queue=q"),
             reads("element-get q READY", "map-list", "map-keys m", "map-get m k", "map-get --ttl m k"),
             reads("Node.check", "Node.verify", "Cluster.showOverview", "Cluster.findEvents q"),
             reads("Cluster.readEvents 1", "Queue.peekText", "Queue.browse 0 1", "Queue.showDeadLetters 0"),

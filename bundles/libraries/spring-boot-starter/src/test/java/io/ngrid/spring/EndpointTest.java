@@ -107,6 +107,7 @@ class EndpointTest {
                     .asString()
                     .startsWith("200 {\"elements\":[{\"sequence\":1,\"state\":\"DEAD\",\"attempts\":1,")
                     .contains("\"reason\":\"******\"", "\"text\":\"******\",\"sizeBytes\":14", "show-values");
+            assertThat(shop.get("queue/keys?queue=orders")).asString().startsWith("403 ");
             assertThat(shop.get("element/stack-trace?queue=orders&sequence=1"))
                     .asString()
                     .startsWith("403 ")
@@ -188,6 +189,7 @@ class EndpointTest {
             assertThat(shop.get("element/stack-trace?queue=orders&sequence=1", "ann")
                             .body())
                     .contains("IllegalStateException: secret-reason");
+            assertThat(shop.get("queue/keys?queue=orders", "ann").status()).isEqualTo(200);
             for (String user : List.of("", "bob")) {
                 assertThat(shop.get(element, user).body())
                         .contains("log in with a role")

@@ -309,7 +309,7 @@ class NodeHandle implements NGridNode, GatewayHost {
     }
 
     /** Reads the state before the reason to distrust it, because the event loop sets that reason before it drops the state. */
-    private GridState trusted() {
+    final GridState trusted() {
         GridState state = parts.engine.state();
         Optional<String> distrust = parts.engine.distrustReason();
         if (distrust.isPresent()) {

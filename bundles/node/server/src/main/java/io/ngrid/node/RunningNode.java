@@ -16,6 +16,7 @@ import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.ListenerHost;
+import io.ngrid.node.client.queue.ReplicaKeys;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeOperations;
 import io.ngrid.node.management.LeaderCalls;
@@ -26,6 +27,9 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.admin.KeyBacklogs;
+import io.ngrid.spi.admin.KeyHost;
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.admin.ManagedNode;
 import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.finding.NodeCondition;
@@ -67,7 +71,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
 final class RunningNode extends NodeHandle
-        implements NodeView, ListenerHost, BundleAware, ConditionHost, ManagedNode, Scheduler.Host, Schedules.Host {
+        implements NodeView,
+                ListenerHost,
+                BundleAware,
+                ConditionHost,
+                KeyHost,
+                ManagedNode,
+                Scheduler.Host,
+                Schedules.Host {
     /** Maximum time that {@link #statusNow} waits for an up-to-date status. */
     private static final long STATUS_TIMEOUT_NANOS = 1_000_000_000L;
 
@@ -114,6 +125,16 @@ final class RunningNode extends NodeHandle
     @Override
     public Map<String, String> reachedLimits() {
         return parts.engine.reachedLimits();
+    }
+
+    @Override
+    public Map<String, KeyWaits> keyWaits() {
+        return parts.engine.keyWaits();
+    }
+
+    @Override
+    public KeyBacklogs keyBacklogs(String queue, int max) {
+        return ReplicaKeys.list(atLogTime(trusted()), queue, max, parts.engine.replica());
     }
 
     @Override
@@ -253,15 +274,19 @@ final class RunningNode extends NodeHandle
         if (last.locks().byName().isEmpty()) {
             return List.of();
         }
-        // Locks expire without an entry, so the time of the last entry may be long past.
-        Long logTime = getOrNull(parts.engine.operations().logTime(), System.nanoTime());
-        GridState state = logTime == null ? last : last.at(logTime);
+        GridState state = atLogTime(last);
         return state.locks()
                 .byName()
                 .toJavaStream()
                 .filter(entry -> state.isHeld(entry._2()))
                 .map(entry -> view(entry._1(), entry._2(), state.time()))
                 .toList();
+    }
+
+    /** Locks expire and rates recover without an entry, so the time of the last entry may be long past. */
+    private GridState atLogTime(GridState last) {
+        Long logTime = getOrNull(parts.engine.operations().logTime(), System.nanoTime());
+        return logTime == null ? last : last.at(logTime);
     }
 
     private static LockView view(String name, LockState lock, long logTime) {

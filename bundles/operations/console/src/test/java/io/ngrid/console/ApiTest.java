@@ -70,6 +70,28 @@ class ApiTest {
     }
 
     @Test
+    void aFairQueueListsItsKeysAndBecomesNormalAgain() {
+        result("queue/create", "queue=fair&order=fair&key.in.flight.max=2&key.rate=10/1m");
+        result("queue/offer", "queue=fair&text=one&ordering.key=acme");
+        JsonNode settings = console.get("queue/settings", "queue=fair").ok().get("settings");
+        assertThat(List.of("order", "key.in.flight.max", "key.rate"))
+                .map(key -> settings.get(key).asText())
+                .containsExactly("fair", "2", "10/1m");
+        assertThat(console.get("queue/keys", "queue=fair").ok())
+                .hasToString("{\"keys\":1,\"readyWithoutKey\":0,\"largest\":[{\"key\":\"acme\",\"elements\":1,"
+                        + "\"inFlight\":0,\"sequence\":1,\"heldBackBy\":\"TURN\",\"remainingMillis\":-1}]}");
+        assertThat(console.get("queue/keys", "queue=fair&limit=101").status()).isEqualTo(400);
+
+        result("queue/set", "queue=fair&order=normal&key.in.flight.max=1&key.rate=none");
+        assertThat(console.get("queue/settings", "queue=fair")
+                        .ok()
+                        .at("/settings/order")
+                        .asText())
+                .isEqualTo("normal");
+        result("queue/delete", "queue=fair&force=true");
+    }
+
+    @Test
     void aDeadLetterHasTheStackTraceOfItsWorker() {
         DistributedQueue<String> queue = console.node.queue(
                 QueueSettings.of("traced", "string").with(DeliverySettings.UNSET.withMaxDeliveries(1)),

@@ -102,7 +102,7 @@ public interface QueueMXBean {
     boolean isPaused();
 
     @Description(
-            "The setting that holds ready elements back: in.flight.max or delivery.rate. It is empty if neither does.")
+            "What holds all ready elements back: in.flight.max, delivery.rate, key.rate or release. It is empty if nothing does.")
     String getLimitedBy();
 
     @Description(
@@ -134,6 +134,14 @@ public interface QueueMXBean {
 
     @Description("Whether the queue has the setting order = strict.")
     boolean isStrictOrder();
+
+    /**
+     * The value of the setting {@code order}.
+     *
+     * @since 1.12
+     */
+    @Description("Delivery order: normal, strict or fair.")
+    String getOrder();
 
     @Description("Topic that the queue subscribes to; empty if there is none.")
     String getTopic();
@@ -223,6 +231,14 @@ public interface QueueMXBean {
 
     @Description(value = "Returns an element in any state as structured data.", reads = true)
     ElementInfo readElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
+
+    /**
+     * Visits all ordering keys of the queue, so it is not meant to be polled.
+     *
+     * @since 1.12
+     */
+    @Description(value = "Shows the ordering keys with the most elements, and what holds each back.", reads = true)
+    String showKeys(@Description("Maximum number of keys, up to 100; 0 for 20.") int max);
 
     @Description("Returns one dead letter to the queue, with its attempts reset.")
     String retryElement(@Description("Sequence of the element, as the show operations list it.") long sequence);

@@ -101,6 +101,7 @@ public final class Operations {
                             "Queue.readElements",
                             "Cluster.showTemporaryQueue"),
                     as("GET elements")),
+            new Operation(VIEWER, as("key-list"), as("Queue.showKeys"), as("GET queue/keys")),
             new Operation(
                     VIEWER,
                     as("element-get"),

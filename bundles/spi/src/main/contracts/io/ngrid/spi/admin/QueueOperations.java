@@ -100,4 +100,12 @@ public interface QueueOperations {
      * @since 1.5
      */
     Page elementsIn(String queue, ElementGroup group, long fromSequence, int max);
+
+    /**
+     * Lists the ordering keys with the most elements. It visits all keys of the queue, so do not poll it.
+     *
+     * @param max 1 to {@link KeyBacklogs#MAX_KEYS}
+     * @since 1.12
+     */
+    KeyBacklogs keys(String queue, int max);
 }

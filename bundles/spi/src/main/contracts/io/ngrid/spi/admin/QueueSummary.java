@@ -14,7 +14,7 @@ package io.ngrid.spi.admin;
  * @param remainingMillis the remaining lease of a temporary queue; -1 for other queues
  * @param blocked the part of {@code delayed} that waits for an earlier element with its ordering key
  * @param displayName see {@link io.ngrid.spi.view.NodeStatus.QueueView#displayName}
- * @param limitedBy the key of the setting that holds ready elements back, or an empty string
+ * @param limitedBy the key of the setting that holds ready elements back, {@code release} for the holds of keys, or an empty string
  */
 public record QueueSummary(
         String name,

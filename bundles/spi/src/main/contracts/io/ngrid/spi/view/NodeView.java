@@ -53,7 +53,7 @@ public interface NodeView {
     /**
      * The queues in which a limit held ready elements back at the time of the latest {@link #status}. Does not block.
      *
-     * @return {@code in.flight.max} or {@code delivery.rate}, by the name of the queue
+     * @return {@code in.flight.max}, {@code delivery.rate}, {@code key.rate} or {@code release}, by the name of the queue
      * @since 1.11
      */
     default Map<String, String> reachedLimits() {

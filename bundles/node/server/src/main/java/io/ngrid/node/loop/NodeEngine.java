@@ -20,6 +20,7 @@ import io.ngrid.node.loop.status.CatalogChanges;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.KeptCopy;
@@ -428,6 +429,10 @@ public final class NodeEngine implements EventLoopClient.Inbox {
 
     public Map<String, String> reachedLimits() {
         return node.status.reachedLimits();
+    }
+
+    public Map<String, KeyWaits> keyWaits() {
+        return node.status.keyWaits();
     }
 
     /** The most recently published status, or null before the first. */

@@ -70,8 +70,8 @@ public final class ScatteredSequences {
         return chunk == null ? tail : unpack(chunk.value);
     }
 
-    /** The set must not be empty. */
-    private long last() {
+    /** The highest sequence. The set must not be empty. */
+    public long last() {
         if (tail.length > 0) {
             return tail[tail.length - 1];
         }

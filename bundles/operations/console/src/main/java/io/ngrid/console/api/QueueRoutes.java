@@ -10,6 +10,7 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.Parameters;
 import io.ngrid.spi.admin.ElementGroup;
+import io.ngrid.spi.admin.KeyBacklogs;
 import java.util.List;
 import java.util.Map;
 
@@ -23,6 +24,7 @@ final class QueueRoutes {
                     "queue/settings",
                     QUEUE,
                     call -> Map.of("settings", call.queues().settings(call.queue()))),
+            read("queue/keys", List.of("queue", "limit"), QueueRoutes::keys),
             read("elements", List.of("queue", "state", "from", "limit"), QueueRoutes::elements),
             read("element", ELEMENT, call -> call.queues().element(call.queue(), call.sequence())),
             read(
@@ -79,6 +81,11 @@ final class QueueRoutes {
                         parameters.constant("state", ElementGroup.READY),
                         parameters.number("from", 0, Long.MAX_VALUE, 0),
                         call.limit());
+    }
+
+    private static Object keys(Call call) {
+        long limit = call.parameters().number("limit", 1, KeyBacklogs.MAX_KEYS, KeyBacklogs.DEFAULT_KEYS);
+        return call.queues().keys(call.queue(), (int) limit);
     }
 
     private static Object offer(Call call) {

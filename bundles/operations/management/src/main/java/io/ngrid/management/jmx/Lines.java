@@ -11,6 +11,7 @@ import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.KeyBacklogs;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Formats results for people. JConsole shows composite data one row at a time, but an array of strings at once. It
@@ -89,6 +91,22 @@ final class Lines {
             addCount(line, queue.dropped(), "dropped");
             line.add("topic " + queue.topic() + (queue.filter().isEmpty() ? "" : " with " + queue.filter()));
         }
+        return Printable.of(line);
+    }
+
+    /** The totals come first, because Swing would render a text that begins with a key as HTML. */
+    static List<String> of(KeyBacklogs keys) {
+        return Stream.concat(Stream.of(keys.summary()), keys.largest().stream().map(Lines::of))
+                .toList();
+    }
+
+    private static String of(KeyBacklogs.Backlog key) {
+        StringJoiner line = new StringJoiner("; ", key.keyText() + ": ", "");
+        line.add(count(key.elements(), "element"));
+        addCount(line, key.inFlight(), "in flight");
+        line.add("sequence " + key.sequence());
+        line.add("held back by " + key.causeText()
+                + (key.remainingMillis() < 0 ? "" : " for " + Units.rounded(key.remainingMillis())));
         return Printable.of(line);
     }
 

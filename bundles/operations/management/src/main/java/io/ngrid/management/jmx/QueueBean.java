@@ -11,9 +11,13 @@ import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.SearchInfo;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.KeyBacklogs;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations.Action;
+import io.ngrid.spi.settings.DeliveryOrder;
+import io.ngrid.spi.settings.Settings;
+import io.ngrid.spi.settings.Value;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
@@ -240,6 +244,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public String getOrder() {
+        return Value.word(Objects.requireNonNullElse(Settings.order(applied().settings()), DeliveryOrder.NORMAL));
+    }
+
+    @Override
     public String getTopic() {
         return readings.queueSummary(name).topic();
     }
@@ -342,6 +351,11 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
             return Lines.text(element)
                     + Lines.stackTrace(element.reason().isEmpty() ? "" : queues().stackTrace(name, sequence));
         });
+    }
+
+    @Override
+    public String showKeys(int max) {
+        return operation(() -> Dialog.of(Lines.of(queues().keys(name, max == 0 ? KeyBacklogs.DEFAULT_KEYS : max))));
     }
 
     @Override

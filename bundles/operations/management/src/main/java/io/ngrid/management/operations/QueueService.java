@@ -22,6 +22,8 @@ import io.ngrid.spi.admin.ChangeResult.Simple;
 import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.KeyBacklogs;
+import io.ngrid.spi.admin.KeyHost;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Audit;
@@ -246,6 +248,15 @@ public final class QueueService implements QueueOperations {
         return new Page(
                 views.show(settings, page.elements(), PREVIEW_LENGTH),
                 page.next().orElse(-1));
+    }
+
+    @Override
+    public KeyBacklogs keys(String queue, int max) {
+        if (max < 1 || max > KeyBacklogs.MAX_KEYS) {
+            throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + KeyBacklogs.MAX_KEYS);
+        }
+        String name = catalog.queue(queue).name();
+        return view instanceof KeyHost host ? host.keyBacklogs(name, max) : new KeyBacklogs(0, 0, List.of());
     }
 
     @Override

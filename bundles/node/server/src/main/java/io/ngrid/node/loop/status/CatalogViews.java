@@ -16,6 +16,8 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Turns;
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.gateway.Subscription;
 import io.ngrid.spi.settings.Escapes;
 import io.ngrid.spi.view.NodeStatus.Blocker;
@@ -54,7 +56,8 @@ final class CatalogViews {
             List<TemporaryQueueView> temporary,
             List<MapView> maps,
             List<Usage> largest,
-            Map<String, String> reachedLimits) {}
+            Map<String, String> reachedLimits,
+            Map<String, KeyWaits> keyWaits) {}
 
     /** Released when the views are built, so that a reader that keeps a status does not keep an old state. Guarded by this. */
     private @Nullable Source source;
@@ -91,6 +94,10 @@ final class CatalogViews {
         return Collections.unmodifiableMap(views().reachedLimits);
     }
 
+    Map<String, KeyWaits> keyWaits() {
+        return Collections.unmodifiableMap(views().keyWaits);
+    }
+
     private Views views() {
         Views built = views;
         return built != null ? built : build();
@@ -105,6 +112,7 @@ final class CatalogViews {
                     new ArrayList<>(),
                     new ArrayList<>(),
                     LargestQueues.of(from.state, from.budget, from.room),
+                    new HashMap<>(),
                     new HashMap<>());
             from.state.queues().forEach((name, queue) -> {
                 String limit = DeliveryLimits.reached(queue, from.state.time());
@@ -117,7 +125,12 @@ final class CatalogViews {
                     long remainingNanos = Math.max(0, queue.ownerDeadline() - from.state.time());
                     built.temporary.add(new TemporaryQueueView(view(from, queue), remainingNanos / 1_000_000));
                 } else {
-                    built.queues.add(view(from, queue));
+                    QueueView view = view(from, queue);
+                    built.queues.add(view);
+                    KeyWaits waits = WaitingKeys.of(queue, view.deliveries(), from.state.time());
+                    if (!waits.equals(KeyWaits.NONE)) {
+                        built.keyWaits.put(name, waits);
+                    }
                 }
             });
             from.state.maps().forEach((name, map) -> built.maps.add(view(map)));
@@ -204,11 +217,17 @@ final class CatalogViews {
                 queue.held().blocked(),
                 element(queue, backlog, backlog.blocker()),
                 oldest,
-                oldestDelivery == 0 && queue.available() > 0
-                        ? queue.inDeliveryOrder(0, 1).get(0)
-                        : -1,
+                oldestDelivery == 0 && queue.available() > 0 ? next(queue, state.time()) : -1,
                 oldestDelivery,
                 state.deadLettersOf(queue).droppedDeadLetters());
+    }
+
+    /** A key that waits for its rate or hold stays first in the rotation, but no consumer would get its element [Q58]. */
+    private static long next(QueueState queue, long now) {
+        long next = queue.isFair()
+                ? new Turns().next(queue, now)
+                : queue.inDeliveryOrder(0, 1).get(0);
+        return next == Turns.NONE ? -1 : next;
     }
 
     private static @Nullable Blocker element(QueueState queue, Backlog backlog, long sequence) {

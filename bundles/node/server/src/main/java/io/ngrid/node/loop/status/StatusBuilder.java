@@ -21,6 +21,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.StateHash;
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
@@ -73,6 +74,7 @@ public final class StatusBuilder {
     private LongSupplier failedHandshakes = () -> 0;
     private @Nullable NodeState lastState;
     private volatile Supplier<Map<String, String>> reachedLimits = Map::of;
+    private volatile Supplier<Map<String, KeyWaits>> keyWaits = Map::of;
     private @Nullable NodeId lastLeader;
     private @Nullable GridState lastApplied;
     private LogPosition lastLogEnd = LogPosition.ZERO;
@@ -201,6 +203,7 @@ public final class StatusBuilder {
                 group == null ? QueueBudget.UNLIMITED : group.memory().budget(),
                 group == null ? DiskRoom.UNKNOWN : group.diskRoom());
         reachedLimits = views::reachedLimits;
+        keyWaits = views::keyWaits;
         lastState = nodeState;
         lastApplied = applied;
         lastLogEnd = logEnd(group);
@@ -362,5 +365,10 @@ public final class StatusBuilder {
     /** See {@link io.ngrid.spi.view.NodeView#reachedLimits}. Any thread but the event loop may call it [Q35]. */
     public Map<String, String> reachedLimits() {
         return reachedLimits.get();
+    }
+
+    /** See {@link io.ngrid.spi.admin.KeyHost#keyWaits}. Any thread but the event loop may call it [Q35]. */
+    public Map<String, KeyWaits> keyWaits() {
+        return keyWaits.get();
     }
 }
