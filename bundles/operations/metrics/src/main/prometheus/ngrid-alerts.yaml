@@ -228,7 +228,7 @@ groups:
           unless max by (job, namespace, cluster, cluster_name, queue) (
             ngrid_queue_paused * on (job, namespace, cluster, instance) group_left (cluster_name) ngrid:ready_node) == 1
           unless max by (job, namespace, cluster, cluster_name, queue) (
-            max_over_time(ngrid_queue_limited{limit="delivery.rate"}[5m])
+            max_over_time(ngrid_queue_limited{limit=~"delivery.rate|key.rate|release"}[5m])
             * on (job, namespace, cluster, instance) group_left (cluster_name) ngrid:ready_node) == 1
         for: 10m
         keep_firing_for: 2m

@@ -375,6 +375,20 @@ tests:
       - {series: 'ngrid_queue_limited{job="ngrid",instance="a",queue="orders",limit="delivery.rate"}', values: '1x15 stale _ 1x10 stale 1x10'}
     alert_rule_test:
       - {alertname: NGridQueueBacklogOld, eval_time: 35m, exp_alerts: []}
+  # Nor does one that waits for the rates and holds of its keys.
+  - interval: 1m
+    input_series:
+      - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_ready{job="ngrid",instance="a"}', values: 1x40}
+      - {series: 'ngrid_queue_oldest_age_seconds{job="ngrid",instance="a",queue="orders"}', values: 1000x40}
+      - {series: 'ngrid_queue_elements{job="ngrid",instance="a",queue="orders",state="ready"}', values: 5x40}
+      - {series: 'ngrid_queue_consumers{job="ngrid",instance="a",queue="orders"}', values: 1x40}
+      - {series: 'ngrid_queue_paused{job="ngrid",instance="a",queue="orders"}', values: 0x40}
+      - {series: 'ngrid_queue_limited{job="ngrid",instance="a",queue="orders",limit="key.rate"}', values: '1x18 stale'}
+      - {series: 'ngrid_queue_limited{job="ngrid",instance="a",queue="orders",limit="release"}', values: '_x19 1x21'}
+    alert_rule_test:
+      - {alertname: NGridQueueBacklogOld, eval_time: 15m, exp_alerts: []}
+      - {alertname: NGridQueueBacklogOld, eval_time: 39m, exp_alerts: []}
   - interval: 1m
     input_series:
       - {series: 'ngrid_has_leader{job="ngrid",instance="a"}', values: 1x40}

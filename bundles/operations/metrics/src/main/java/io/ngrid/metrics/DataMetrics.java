@@ -108,7 +108,7 @@ final class DataMetrics {
                         queue -> Labels.of("queue", queue.name(), "limit", queue.limitedBy()))
                 .gauge(
                         "queue_limited",
-                        "Is 1 while the setting in the label limit holds ready elements back.",
+                        "Is 1 while the setting or the release in the label limit holds all ready elements back.",
                         queue -> 1);
         out.each(all.stream().filter(queue -> queue.capacity() >= 0).toList(), name)
                 .gauge("queue_capacity_elements", "The capacity of a bounded queue.", QueueSummary::capacity);

@@ -4,6 +4,7 @@ import io.ngrid.management.status.Summaries;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Subject;
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.TopicSummary;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Determines what needs an operator's attention. {@link FindingType} declares the findings. Thread-safe. */
@@ -29,9 +31,12 @@ public final class Findings {
 
     private final StuckQueues stuck;
     private final Disruptions disruptions;
+    private final Supplier<Map<String, KeyWaits>> keyWaits;
     private long observedMillis;
 
-    public Findings(Thresholds thresholds) {
+    /** @param keyWaits see {@link io.ngrid.spi.admin.KeyHost#keyWaits} */
+    public Findings(Thresholds thresholds, Supplier<Map<String, KeyWaits>> keyWaits) {
+        this.keyWaits = keyWaits;
         stuck = new StuckQueues(thresholds);
         disruptions = new Disruptions(thresholds);
     }
@@ -40,7 +45,7 @@ public final class Findings {
     public synchronized void observe(NodeStatus status, List<ConsumerReport> consumers) {
         if (status.activity().uptimeMillis() >= observedMillis) { // another thread may have brought a later status
             observedMillis = status.activity().uptimeMillis();
-            stuck.observe(status, consumers);
+            stuck.observe(status, consumers, keyWaits.get());
             disruptions.observe(status);
         }
     }

@@ -1,5 +1,6 @@
 package io.ngrid.management.findings;
 
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeStatus.Blocker;
 import io.ngrid.spi.view.NodeStatus.DeliveryView;
@@ -17,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 record QueueProgress(long idleSince, long completed, long redelivered, long blocker, long blockerSince) {
     /**
-     * Continues an earlier observation.
+     * Continues an earlier observation. A wait for the rate or the hold of a key restarts it, because such a wait can have any length.
      *
      * @return null if the queue is not expected to make progress
      */
     static @Nullable QueueProgress next(
-            @Nullable QueueProgress before, QueueView queue, List<ConsumerReport> consumers, long now) {
+            @Nullable QueueProgress before, QueueView queue, List<ConsumerReport> consumers, KeyWaits waits, long now) {
         DeliveryView deliveries = queue.deliveries();
         boolean lacksConsumer = consumers.isEmpty() && queue.size() > 0;
         if (queue.paused() || lacksConsumer || queue.size() + deliveries.inFlight() + deliveries.delayed() == 0) {
@@ -30,9 +31,10 @@ record QueueProgress(long idleSince, long completed, long redelivered, long bloc
         }
         long completed = queue.polled() + deliveries.acked() + deliveries.dead() + deliveries.deadDropped();
         boolean idle = before != null
+                && !waits.all()
                 && before.completed == completed
                 && (queue.size() + deliveries.inFlight() > 0 || before.isRetrying(queue, consumers));
-        Blocker blocker = deliveries.blocker();
+        Blocker blocker = waits.blocker() ? null : deliveries.blocker();
         long sequence = blocker == null ? -1 : blocker.sequence();
         boolean sameBlocker = before != null && before.blocker == sequence;
         return new QueueProgress(

@@ -5,6 +5,7 @@ import io.ngrid.spi.Digests;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Finding.Subject;
+import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.settings.DeliveryRate;
@@ -49,7 +50,7 @@ final class StuckQueues {
         stuckMillis = thresholds.stuckMillis();
     }
 
-    void observe(NodeStatus status, List<ConsumerReport> reports) {
+    void observe(NodeStatus status, List<ConsumerReport> reports, Map<String, KeyWaits> keyWaits) {
         now = status.activity().uptimeMillis();
         consumers = reports.stream().collect(Collectors.groupingBy(ConsumerReport::queue));
         if (status.leader()
@@ -59,7 +60,9 @@ final class StuckQueues {
         Map<String, QueueProgress> next = new HashMap<>();
         Map<String, LingeringElements> followed = new HashMap<>();
         for (QueueView queue : status.queues()) {
-            QueueProgress current = QueueProgress.next(progress.get(queue.name()), queue, consumersOf(queue), now);
+            KeyWaits waits = keyWaits.getOrDefault(queue.name(), KeyWaits.NONE);
+            QueueProgress current =
+                    QueueProgress.next(progress.get(queue.name()), queue, consumersOf(queue), waits, now);
             if (current != null) {
                 next.put(queue.name(), current);
             }
@@ -198,7 +201,7 @@ final class StuckQueues {
                         : stalled(queue, idleMillis));
     }
 
-    /** Waiting for the next grant of a rate is not a problem. */
+    /** Waiting for the next grant of the queue's rate is not a problem. {@link QueueProgress} accounts for the rates of keys. */
     private static long grantIntervalMillis(QueueView queue) {
         DeliveryRate rate = Settings.DELIVERY_RATE.get(queue.settings());
         return rate == null ? 0 : rate.intervalNanos(0) / 1_000_000;

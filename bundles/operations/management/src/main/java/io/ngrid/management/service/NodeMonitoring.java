@@ -13,6 +13,7 @@ import io.ngrid.management.status.QueueHistory;
 import io.ngrid.management.status.Summaries;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.GatewaySummary;
+import io.ngrid.spi.admin.KeyHost;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.admin.NodeSummary;
@@ -74,7 +75,7 @@ final class NodeMonitoring implements Monitoring {
             Gateways gateways,
             Clock clock,
             Thresholds thresholds) {
-        this.findings = new Findings(thresholds);
+        this.findings = new Findings(thresholds, () -> view instanceof KeyHost host ? host.keyWaits() : Map.of());
         this.view = view;
         this.refusedFiles = refusedFiles;
         this.fileChecks = fileChecks;

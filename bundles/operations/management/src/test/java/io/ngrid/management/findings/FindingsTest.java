@@ -54,7 +54,7 @@ class FindingsTest {
     private final Set<String> newDisks = new HashSet<>();
     private QueueResources resources = QueueResources.NONE;
     private NodeState state = NodeState.LEADER;
-    private final Findings finder = new Findings(Thresholds.DEFAULT);
+    private final Findings finder = new Findings(Thresholds.DEFAULT, Map::of);
     private long uptimeMillis;
     private Stability stability = Stability.UNDISTURBED;
 
