@@ -32,6 +32,14 @@ function stateLink(queue, state, elements) {
  */
 export const unconsumed = (queue) => queue.consumers === 0 && !queue.source && !isTemporary(queue);
 
+/** @type {Record<string, string>} */
+const LIMITS = {
+  "in.flight.max": "In-flight limit",
+  "delivery.rate": "Rate limit",
+  "key.rate": "Key rate limit",
+  release: "Keys on hold",
+};
+
 /**
  * A missing consumer is a warning only while elements wait for it.
  * @param {Queue} queue
@@ -39,7 +47,7 @@ export const unconsumed = (queue) => queue.consumers === 0 && !queue.source && !
 export const queueBadges = (queue) => [
   isTemporary(queue) && badge("info", "Temporary"),
   queue.paused && badge("warn", "Paused"),
-  queue.limitedBy !== "" && badge("info", queue.limitedBy === "delivery.rate" ? "Rate limit" : "In-flight limit"),
+  queue.limitedBy !== "" && badge("info", LIMITS[queue.limitedBy] ?? "Limited"),
   unconsumed(queue) && badge(queue.ready > 0 ? "warn" : "neutral", "No consumer"),
 ];
 

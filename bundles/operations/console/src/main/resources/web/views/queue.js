@@ -12,6 +12,7 @@ import { settingsCard } from "../parts/settings.js";
 import { table } from "../parts/table.js";
 import { amount, card, empty, faint, heading, notice, sub } from "../parts/widgets.js";
 import { elementBrowser } from "./elements.js";
+import { keyList } from "./keys.js";
 import { queueActions } from "./queue-actions.js";
 
 /** @import {Consumer, Context, Queue, QueueDetail, Settings, View} from "../core/types.js" */
@@ -63,12 +64,14 @@ export function queueView(context) {
   const settings = new Resource(context.redraw);
   const plots = charts();
   const browser = elementBrowser(context);
+  const keys = keyList(context);
 
   return {
     poll: () => detail.load(() => monitor("queue", { queue: name })),
     read(again) {
       settings.follow(name, again, () => get("queue/settings", { queue: name }));
       browser.read(again);
+      keys.read(again);
     },
     dispose() {
       plots.dispose();
@@ -95,6 +98,7 @@ export function queueView(context) {
           ),
         findingCard(findings),
         !isTemporary(queue) && plots.show(history),
+        keys.render(queue.blocked > 0 || settings.data?.settings.order === "fair"),
         browser.render(queue, settings.data?.settings["dead.letters"]),
         h(
           "div.columns.uneven",

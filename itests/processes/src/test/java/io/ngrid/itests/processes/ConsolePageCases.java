@@ -31,6 +31,7 @@ import org.openqa.selenium.WebElement;
 abstract class ConsolePageCases {
     private static final String CONTENTS = "[aria-label=Elements] a.mono";
     private static final String COUNTS = ".tabs .badge";
+    private static final String KEYS = "[aria-label='Ordering keys']";
     private static final String NODES = "table[aria-label=Members] tbody tr";
 
     private final ConsoleCluster cluster;
@@ -112,6 +113,42 @@ abstract class ConsolePageCases {
         page.go("/nodes");
         page.shows(NODES, "Leader", "Follower", "free");
         assertThat(page.texts(NODES + " button")).hasSize(transfers);
+    }
+
+    @Test
+    void aFairQueueIsCreatedShowsItsLargestKeysAndBecomesNormal() {
+        String markup = "<img class=injected src=x>\u001b" + "x".repeat(220);
+        open("admin", "/queues");
+        page.click("New queue");
+        page.type("Name", "page-fair");
+        page.choose("order", "fair");
+        page.type("key.in.flight.max", "2");
+        page.type("key.rate", "10/1m");
+        page.click("Create");
+        page.shows("[aria-label=Settings]", "fair", "10/1m");
+        page.shows(KEYS, "No ordering keys");
+
+        for (String key : List.of("acme", markup, "acme")) {
+            api().post("queue/offer", "queue", "page-fair", "text", "one", "ordering.key", key);
+        }
+        api().post("queue/offer", "queue", "page-fair", "text", "two", "ordering.key", "later", "delay", "3h");
+        api().post("queue/offer", "queue", "page-fair", "text", "three");
+        page.click("Reload keys");
+        page.lists(KEYS + " td.fill", "acme", markup.replace("\u001b", "‹U+001B›"), "later");
+        page.shows(KEYS, "3 keys · 1 ready element without a key", "Its turn", "A delay");
+        assertThat(page.texts(".injected")).isEmpty();
+        assertFits();
+        page.saveScreenshot("keys");
+
+        page.click("Edit settings");
+        page.choose("order", "normal");
+        page.type("key.in.flight.max", "1");
+        page.type("key.rate", "none");
+        page.click("Save");
+        page.shows("[aria-label=Settings]", "normal");
+        page.lists("dialog");
+        page.click("4");
+        page.lists("dialog pre", "two");
     }
 
     @Test
