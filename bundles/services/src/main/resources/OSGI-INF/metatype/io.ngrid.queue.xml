@@ -16,9 +16,10 @@
     <AD id="dead.letters" name="dead.letters" type="String" required="false" default="" description="Name of the dead-letter queue; by default this queue's name followed by .dlq. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
     <AD id="dead.letters.max" name="dead.letters.max" type="String" required="false" default="" description="Maximum number of dead letters, beyond which the oldest are dropped; none for no limit. Allowed: a whole number from 1, or none"/>
     <AD id="dedup.window" name="dedup.window" type="String" required="false" default="5m" description="How long the deduplication key of an offer is remembered, such as 1h. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d"/>
-    <AD id="order" name="order" type="String" required="false" default="normal" description="With strict, the elements of one receive must be settled before more are delivered. Allowed: normal, strict">
+    <AD id="order" name="order" type="String" required="false" default="normal" description="With strict, the elements of one receive must be settled before more are delivered. With fair, ordering keys take turns. Allowed: normal, strict, fair">
       <Option label="normal" value="normal"/>
       <Option label="strict" value="strict"/>
+      <Option label="fair" value="fair"/>
     </AD>
     <AD id="topic" name="topic" type="String" required="false" default="" description="Name of the topic that this queue subscribes to. Allowed: 1 to 128 characters from A-Z a-z 0-9 . _ -, or an address such as orders/eu"/>
     <AD id="filter" name="filter" type="String" required="false" default="all" description="Publications of the topic that enter this queue, such as region=eu|us, type=order. Allowed: all, or conditions on headers such as region=eu|us, type=order"/>
@@ -32,6 +33,8 @@
     <AD id="policy" name="policy" type="String" required="false" default="" description="Pattern of the policy that the queue follows; with none, ngrid:policy-apply overrides only default values. Allowed: one address of up to 128 characters, with * for any text, such as orders.*, or none"/>
     <AD id="in.flight.max" name="in.flight.max" type="String" required="false" default="" description="Maximum number of elements in flight in the whole cluster; none for no limit. Allowed: a whole number from 1, or none"/>
     <AD id="delivery.rate" name="delivery.rate" type="String" required="false" default="" description="Maximum number of deliveries per period in the whole cluster, such as 100/1m; none for no limit. Allowed: a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m, or none"/>
+    <AD id="key.in.flight.max" name="key.in.flight.max" type="String" required="false" default="1" description="With order = fair, the maximum number of elements of one ordering key in flight. Only 1 keeps each key's order. Allowed: a whole number from 1"/>
+    <AD id="key.rate" name="key.rate" type="String" required="false" default="" description="With order = fair, the maximum number of deliveries per period for each ordering key, such as 10/1s; none for no limit. Allowed: a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m, or none"/>
   </OCD>
   <Designate factoryPid="io.ngrid.queue">
     <Object ocdref="io.ngrid.queue"/>

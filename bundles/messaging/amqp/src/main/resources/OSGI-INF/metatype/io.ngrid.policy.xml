@@ -13,9 +13,10 @@
     <AD id="max.deliveries" name="max.deliveries" type="String" required="false" default="20" description="Attempts before an element becomes a dead letter; 0 for no limit. Allowed: a whole number from 0 to 2147483647"/>
     <AD id="dead.letters.max" name="dead.letters.max" type="String" required="false" default="" description="Maximum number of dead letters, beyond which the oldest are dropped; none for no limit. Allowed: a whole number from 1, or none"/>
     <AD id="dedup.window" name="dedup.window" type="String" required="false" default="5m" description="How long the deduplication key of an offer is remembered, such as 1h. Allowed: a whole number with the unit ms, s, m, h or d, from 1s to 366d"/>
-    <AD id="order" name="order" type="String" required="false" default="normal" description="With strict, the elements of one receive must be settled before more are delivered. Allowed: normal, strict">
+    <AD id="order" name="order" type="String" required="false" default="normal" description="With strict, the elements of one receive must be settled before more are delivered. With fair, ordering keys take turns. Allowed: normal, strict, fair">
       <Option label="normal" value="normal"/>
       <Option label="strict" value="strict"/>
+      <Option label="fair" value="fair"/>
     </AD>
     <AD id="redelivery.delay" name="redelivery.delay" type="String" required="false" default="" description="Pause after the second failed delivery to a JMS or AMQP client; none selects the server's value. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
     <AD id="redelivery.delay.max" name="redelivery.delay.max" type="String" required="false" default="" description="Limit up to which redelivery.delay doubles; none selects the server's value. Allowed: a whole number with the unit ms, s, m, h or d, from 0 to 1d, or none"/>
@@ -26,6 +27,8 @@
     </AD>
     <AD id="in.flight.max" name="in.flight.max" type="String" required="false" default="" description="Maximum number of elements in flight in the whole cluster; none for no limit. Allowed: a whole number from 1, or none"/>
     <AD id="delivery.rate" name="delivery.rate" type="String" required="false" default="" description="Maximum number of deliveries per period in the whole cluster, such as 100/1m; none for no limit. Allowed: a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m, or none"/>
+    <AD id="key.in.flight.max" name="key.in.flight.max" type="String" required="false" default="1" description="With order = fair, the maximum number of elements of one ordering key in flight. Only 1 keeps each key's order. Allowed: a whole number from 1"/>
+    <AD id="key.rate" name="key.rate" type="String" required="false" default="" description="With order = fair, the maximum number of deliveries per period for each ordering key, such as 10/1s; none for no limit. Allowed: a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m, or none"/>
   </OCD>
   <Designate factoryPid="io.ngrid.policy">
     <Object ocdref="io.ngrid.policy"/>

@@ -57,6 +57,7 @@ class PropertiesTest {
             ngrid.peers[1]=127.0.0.1:1              | [ngrid.peers[1]] were left unbound
             ngrid.queue.orders.element.ttl=PT0.5S   | ngrid.queue.orders.element.ttl = PT0.5S is not allowed
             ngrid.queue.orders.element.ttl=3600     | ngrid.queue.orders.element.ttl = 3600 is not allowed
+            ngrid.queue.orders.key.rate=10/1s       | only together with order = fair
             ngrid.queue.orders.CODEC=string         | has another value
             ngrid.worker.shiping.enabled=false      | ngrid.worker.shiping.queue
             ngrid.enabled=perhaps                   | ngrid.enabled = perhaps is not allowed
@@ -82,6 +83,22 @@ class PropertiesTest {
 
         assertThatThrownBy(() -> run(beans -> {}, "spring.config.location=" + file.toUri()))
                 .hasStackTraceContaining("application.properties] - 2:13: ngrid.nodez is unknown");
+    }
+
+    @Test
+    void aQueueCanBeFair() {
+        try (var context = run(
+                beans -> {},
+                TEST_NODE,
+                "ngrid.queue.orders.codec=string",
+                "ngrid.queue.orders.order=fair",
+                "ngrid.queue.orders.key.in-flight-max=4",
+                "ngrid.queue.orders.key.rate=10/1s")) {
+            NGridNode node = context.getBean(NGridNode.class);
+            await().untilAsserted(() -> assertThat(node.queueSettings("orders")
+                            .map(queue -> queue.deliveries().options()))
+                    .contains(Map.of("order", "fair", "key.in.flight.max", "4", "key.rate", "10/1s")));
+        }
     }
 
     @Test

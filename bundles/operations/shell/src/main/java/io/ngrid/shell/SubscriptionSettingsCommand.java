@@ -37,7 +37,7 @@ abstract class SubscriptionSettingsCommand extends SettingsCommand {
     @Option(name = "--dead-letters", description = "Name of the dead letter queue")
     private @Nullable String deadLetters;
 
-    @Option(name = "--order", description = "Delivery order while an element is in flight: normal or strict")
+    @Option(name = "--order", description = "Delivery order: normal, strict, or fair to let ordering keys take turns")
     @Completion(
             value = StringsCompleter.class,
             values = {"normal", "strict", "fair"})

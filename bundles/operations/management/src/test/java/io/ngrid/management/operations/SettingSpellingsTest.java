@@ -62,6 +62,7 @@ class SettingSpellingsTest {
             dedup.window   | 367d                | !                   | !
             dedup.window   | none                | !                   | !
             order          | Strict              | strict              | strict
+            order          | Fair                | fair                | fair
             order          | true                | !                   | !
             value.codec    | Kryo                | kryo                | kryo
             key.classes    | a.B; a.C            | a.B, a.C            | a.B, a.C
