@@ -452,7 +452,7 @@ class ClusterLoaderTest {
         assertThat(load(QUEUE.replace("}", ",'maxDeliveries':3,'strict':true}") + ELEMENT, false))
                 .isEqualTo("loaded: queue q = 1; queue q keeps its max.deliveries = 5 (source: 3)");
         assertThat(load(QUEUE.replace("}", ",'elementTtl':'PT1S'}"), true))
-                .contains("keeps its element.ttl = none (source: PT1S)", "keeps its strict order = true");
+                .contains("keeps its element.ttl = none (source: PT1S)", "keeps its order = strict");
         assertThat(load(MAP + ENTRY + ENTRY, false)).contains("1 of these entries replaced an earlier one");
     }
 
