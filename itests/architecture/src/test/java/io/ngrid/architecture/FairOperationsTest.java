@@ -12,6 +12,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueScan;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.jmx.NodeMBeans;
 import io.ngrid.management.service.FastMonitoring;
@@ -20,6 +21,7 @@ import io.ngrid.metrics.Scrape;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -179,6 +181,27 @@ class FairOperationsTest {
         return monitoring.allFindings().stream()
                 .filter(finding -> finding.subject() == Finding.Subject.QUEUE)
                 .toList();
+    }
+
+    @Test
+    void aScanThatHasSkippedADueKeyDoesNotKeepReading() throws Exception {
+        DistributedQueue<String> queue = fair("orders", RATE, "waits", "waits", "skipped");
+        receive(queue).ack();
+        QueueScan<String> scan = queue.admin().scan();
+        scan.skip(scan.nextAsync(1, Duration.ZERO).get().get(0).sequence());
+        long before = reads();
+
+        assertThat(scan.nextAsync(1, Duration.ofMillis(500)).get()).isEmpty();
+        assertThat(reads() - before).isBetween(1L, 5L);
+    }
+
+    private long reads() {
+        view.statusNow();
+        return view.histograms().stream()
+                .filter(histogram -> histogram.kind() == LatencyHistogram.Kind.READ)
+                .flatMap(histogram -> histogram.counts().stream())
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     private DistributedQueue<String> fair(String name, String options, String... keys) throws Exception {

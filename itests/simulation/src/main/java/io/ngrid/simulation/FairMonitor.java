@@ -225,6 +225,12 @@ final class FairMonitor {
             ModelElement element = Objects.requireNonNull(elements.get(deliver.sequence()));
             note(keyOf(element).heldUntil > clock.now(), MessagingCase.HOLD_ENDED_BY_OPERATOR);
             element.due = 0;
+            long holdEnd = keyOf(element).heldUntil;
+            if (maxSlots > 1 && holdEnd > clock.now()) { // the released elements waited for the same time
+                keyOf(element).elements.stream()
+                        .filter(other -> other.returned && other.due <= holdEnd)
+                        .forEach(other -> other.due = 0);
+            }
             keyOf(element).heldUntil = 0;
         } else if (action instanceof ElementAction.Delete delete && elements.containsKey(delete.sequence())) {
             remove(elements.get(delete.sequence()));

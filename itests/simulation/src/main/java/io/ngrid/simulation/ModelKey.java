@@ -27,9 +27,6 @@ final class ModelKey {
     /** The slot of each lease that follows another. Any other lease is its own slot. */
     private final Map<ModelElement, Lease> sharedSlots = new HashMap<>();
 
-    /** The elements that were in flight when the key ceased to be concurrent. They may have overtaken earlier ones [Q60]. */
-    private final Set<ModelElement> overtaking = new HashSet<>();
-
     private boolean concurrent;
 
     private record Lease(long sequence, long receipt) {}
@@ -41,8 +38,6 @@ final class ModelKey {
     void define(boolean fair, long maxSlots, @Nullable DeliveryRate rate) {
         if (concurrent != maxSlots > 1) {
             sharedSlots.clear();
-            overtaking.clear();
-            overtaking.addAll(concurrent ? inFlight() : List.of());
         }
         concurrent = maxSlots > 1;
         grants.define(name == null ? null : rate);
@@ -87,7 +82,7 @@ final class ModelKey {
             // An element that has been delivered stays active, even if another one now precedes it [Q27].
             boolean hasRedriven = elements.stream().anyMatch(element -> element.redriven);
             for (ModelElement element : waiting) {
-                if (found.isEmpty() || (element.returned && (hasRedriven || overtaking.contains(element)))) {
+                if (found.isEmpty() || (element.returned && hasRedriven)) {
                     found.add(element);
                 }
             }
@@ -141,7 +136,6 @@ final class ModelKey {
     void remove(ModelElement element) {
         elements.remove(element);
         sharedSlots.remove(element);
-        overtaking.remove(element);
         if (elements.isEmpty()) {
             forgetTurnAndHold();
         }

@@ -13,9 +13,9 @@ public final class LimitedPrefetch {
         NONE,
         /** The queue has only {@code in.flight.max}. */
         IN_FLIGHT,
-        /** The queue has only {@code delivery.rate}, or is fair. */
+        /** The queue has only {@code delivery.rate}. */
         RATE,
-        /** The queue also has {@code in.flight.max}, or a {@code key.in.flight.max} above 1. */
+        /** The queue has both limits, or is fair. */
         BOTH
     }
 
@@ -81,7 +81,7 @@ public final class LimitedPrefetch {
     /**
      * Returns whether a consumer that knows when its application is busy must prefetch nothing.
      *
-     * @return true if the queue has {@code in.flight.max}, where each prefetched element would keep another handler idle
+     * @return true if the queue has {@code in.flight.max} or is fair, where each prefetched element would keep another handler idle
      * @since 1.12
      */
     public boolean forbidsPrefetch() {

@@ -72,6 +72,32 @@ class FairQueuesTest {
     }
 
     @Test
+    void aBrowseListsEachReadyElementOnce() {
+        DistributedQueue<String> queue = queue(FAIR, "a1 a2");
+        queue.addAll(List.of("first", "second"));
+        offer(queue, "b1");
+        assertThat(queue.browse(0, 20)).containsExactly("a1", "first", "second", "b1");
+    }
+
+    @Test
+    void aBusyWorkerPrefetchesNoOtherKey() throws InterruptedException {
+        DistributedQueue<String> queue = queue(FAIR, "a1 b1");
+        CountDownLatch finish = new CountDownLatch(1);
+        try (QueueConsumer worker = queue.consume(ConsumerSettings.DEFAULT.withPrefetch(10), element -> {
+            seen.add(element);
+            finish.await();
+        })) {
+            await().until(() -> !seen.isEmpty());
+            try {
+                assertThat(queue.receive(Duration.ofSeconds(5), HOUR).map(Delivery::element))
+                        .contains("b1");
+            } finally {
+                finish.countDown();
+            }
+        }
+    }
+
+    @Test
     void eachKeyHasItsOwnRateAcrossARestart() {
         DistributedQueue<String> queue = queue(RATED, "a1 a2 a3 b1 b2");
         grid.runUntilIdle(queue, seen::add);

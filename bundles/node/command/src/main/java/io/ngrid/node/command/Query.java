@@ -39,6 +39,9 @@ public sealed interface Query {
     /** Up to {@code max} elements at an offset from the head, without removing them, as {@link Answer.Elements}. */
     record Browse(String queue, long offset, int max) implements OnQueue {}
 
+    /** The element that is delivered next, which depends on the turns of a fair queue [Q58], as {@link Answer.Elements}. Requires feature level 15. */
+    record Head(String queue) implements OnQueue {}
+
     /** Up to {@code max} elements starting at a sequence, as {@link Answer.Elements}. Used by iterators. */
     record BrowseFrom(String queue, long sequence, int max) implements OnQueue {}
 

@@ -21,6 +21,7 @@ public final class QueryCodec {
     private static final int DELAYED = 15;
     private static final int STACK_TRACE = 16;
     private static final int SMALL_MAP = 17;
+    private static final int HEAD = 18;
 
     private QueryCodec() {}
 
@@ -80,6 +81,9 @@ public final class QueryCodec {
             out.u8(STACK_TRACE);
             out.string(trace.queue());
             out.varint(trace.sequence());
+        } else if (query instanceof Query.Head head) {
+            out.u8(HEAD);
+            out.string(head.queue());
         } else if (query instanceof Query.Paused paused) {
             out.u8(PAUSED);
             out.string(paused.queue());
@@ -128,6 +132,7 @@ public final class QueryCodec {
             case DELIVERIES -> new Query.Deliveries(in.string());
             case LETTERS -> new Query.DeadLetters(in.string(), in.varint(), in.integer());
             case STACK_TRACE -> new Query.StackTrace(in.string(), in.varint());
+            case HEAD -> new Query.Head(in.string());
             case PAUSED -> new Query.Paused(in.string());
             case DRAINABLE -> new Query.Drainable(in.string());
             case DELAYED -> new Query.Delayed(in.string(), in.bool(), in.varint(), in.integer());

@@ -253,7 +253,8 @@ public final class Samples {
     }
 
     public Query query() {
-        return switch (random.nextInt(17)) {
+        return switch (random.nextInt(18)) {
+            case 17 -> new Query.Head(text());
             case 16 -> new Query.SmallMap(text());
             case 15 -> new Query.StackTrace(text(), number());
             case 14 -> new Query.Delayed(text(), random.nextBoolean(), number(), random.nextInt());

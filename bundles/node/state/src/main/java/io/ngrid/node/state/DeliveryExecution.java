@@ -15,6 +15,7 @@ import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
@@ -289,6 +290,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                 delay > 0 ? record.returned(attempts, Deadlines.roundUp(now + delay)) : record.ready(attempts);
         QueueState after =
                 execution.due(queue, sequence, record).requeued(sequence, withError(queue, waiting, failure.reason()));
+        after = execution.level() < FeatureLevel.FAIR_QUEUES
+                ? after
+                : after.yieldToEarlier(sequence, record.orderingKey());
         execution.store(queue, execution.redrivenFirst(after, record));
         return Transition.READY;
     }

@@ -7,7 +7,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +128,7 @@ public final class DeliveryStanding {
     }
 
     private static boolean isDue(QueueState queue, long sequence, long now) {
-        return Math.max(DeliveryLimits.nextGrant(queue, now), KeyDeliveries.notBeforeElement(queue, sequence)) <= now;
+        return DeliveryLimits.nextDelivery(queue, List.of(sequence), now) <= now;
     }
 
     private static @Nullable DeliveryRecord lease(QueueState queue, DeliveryRef id) {

@@ -110,7 +110,7 @@ final class ElementExecution implements ElementAction.Handler {
             return wrongState(queue, sequence, "waits for " + execution.blocker(queue, record));
         }
         long key = record == null ? 0 : record.orderingKey();
-        QueueState released = KeyDeliveries.withoutHold(queue, key); // [Q59]
+        QueueState released = KeyDeliveries.withoutHold(queue, key, execution.now()); // [Q59]
         if (queue.isReady(sequence) && KeyDeliveries.heldUntil(queue, key) > execution.now()) {
             execution.store(queue, released);
             return DONE;

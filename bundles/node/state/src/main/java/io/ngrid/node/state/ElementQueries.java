@@ -76,19 +76,14 @@ final class ElementQueries {
     }
 
     static Answer.Listing chosen(GridState state, QueueState queue, Query.Chosen query) {
-        long earliestKey = query.sequences().stream()
-                .limit(QueueAdmin.MAX_PAGE)
-                .mapToLong(sequence -> KeyDeliveries.notBeforeElement(queue, sequence))
-                .min()
-                .orElse(0);
-        long delay = Math.max(DeliveryLimits.nextGrant(queue, state.time()), earliestKey) - state.time();
+        List<Long> named = query.sequences().stream().limit(QueueAdmin.MAX_PAGE).toList();
+        long delay = DeliveryLimits.nextDelivery(queue, named, state.time()) - state.time();
         if (delay > 0) {
             return new Answer.Listing(queue.created(), List.of(), delay);
         }
         List<Long> sequences = queue.isBlocked() || queue.created() != query.created()
                 ? List.of()
-                : query.sequences().stream()
-                        .limit(QueueAdmin.MAX_PAGE)
+                : named.stream()
                         .filter(sequence -> queue.isReady(sequence)
                                 && KeyDeliveries.notBeforeElement(queue, sequence) <= state.time())
                         .toList();

@@ -437,6 +437,9 @@ final class Execution implements Action.Executor {
 
     /** Describes what a blocked element waits for. Stored results contain the text, so it depends on the level. */
     String blocker(QueueState queue, DeliveryRecord blocked) {
+        if (queue.hasConcurrentKeys() && queue.blocker(blocked) == 0) {
+            return "a free slot, because its ordering key has reached key.in.flight.max";
+        }
         return level < ReplayLevels.DIAGNOSIS
                 ? "an earlier element with its ordering key"
                 : "element " + queue.blocker(blocked)

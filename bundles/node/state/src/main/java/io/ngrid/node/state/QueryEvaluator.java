@@ -8,6 +8,7 @@ import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Turns;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -64,6 +65,9 @@ final class QueryEvaluator {
                             : new Answer.Elements(
                                     queue.created(),
                                     queue.inDeliveryOrder(browse.offset(), Math.min(browse.max(), MAX_ANSWER)));
+        } else if (query instanceof Query.Head) {
+            long head = Turns.head(queue, state.time());
+            return new Answer.Elements(queue.created(), head == Turns.NONE ? List.of() : List.of(head));
         } else if (query instanceof Query.BrowseFrom browse) {
             return from(queue, browse.sequence(), browse.max());
         } else if (query instanceof Query.BrowseAfter browse) {

@@ -10,10 +10,14 @@ import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.Turns;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Leases the elements of one receive: the next ones, chosen ones [Q40], or those that follow other deliveries [Q41]. Used once. */
@@ -95,30 +99,43 @@ final class Receives {
             return Result.Received.NOTHING;
         }
         QueueState after = queue.withIndexedKeys();
-        TreeMap<Long, Holder> holdersByFollower = new TreeMap<>();
-        for (DeliveryRef held : action.held()) {
+        // In a fair queue, the keys that the consumer has received least recently come first, and then they take turns.
+        Queue<Holder> holders =
+                queue.isFair() ? new ArrayDeque<>() : new PriorityQueue<>(Comparator.comparingLong(Holder::follower));
+        Set<Long> keys = new HashSet<>();
+        for (DeliveryRef held : queue.isFair() ? leastRecentFirst(after, action.held()) : action.held()) {
             DeliveryRecord lease = deliveries.validLease(queue, held.created(), held.sequence(), held.receipt());
-            if (lease != null && lease.orderingKey() != 0 && held.queue().equals(action.queue())) {
-                addFollower(after, new Holder(lease.orderingKey(), held.sequence()), holdersByFollower);
+            if (lease != null
+                    && lease.orderingKey() != 0
+                    && held.queue().equals(action.queue())
+                    && keys.add(lease.orderingKey())) {
+                addFollower(after, lease.orderingKey(), held.sequence(), holders);
             }
         }
         long allowed = Math.min(
                 Math.min(action.max(), DeliveryExecution.MAX_RECEIVE), DeliveryLimits.forFollowers(queue, now));
-        while (!holdersByFollower.isEmpty() && hasRoom(allowed)) {
-            Map.Entry<Long, Holder> next = holdersByFollower.pollFirstEntry();
-            after = lease(after, next.getKey(), action, next.getValue().sequence());
-            addFollower(after, next.getValue(), holdersByFollower);
+        while (!holders.isEmpty() && hasRoom(allowed)) {
+            Holder next = holders.remove();
+            after = lease(after, next.follower(), action, next.sequence());
+            addFollower(after, next.key(), next.sequence(), holders);
         }
         return result(queue, after);
     }
 
-    /** A delivery whose ordering key the receive continues. */
-    private record Holder(long key, long sequence) {}
+    /** A delivery whose ordering key the receive continues, with the element that is next. */
+    private record Holder(long key, long sequence, long follower) {}
 
-    private void addFollower(QueueState queue, Holder holder, Map<Long, Holder> holdersByFollower) {
-        long follower = follower(queue, holder.key(), now);
-        if (follower != 0 && KeyDeliveries.notBefore(queue, holder.key()) <= now) {
-            holdersByFollower.put(follower, holder);
+    private static List<DeliveryRef> leastRecentFirst(QueueState queue, List<DeliveryRef> held) {
+        return held.stream()
+                .sorted(Comparator.comparingLong(DeliveryRef::receipt)
+                        .thenComparingInt(delivery -> KeyDeliveries.unblockedCount(queue, delivery.sequence())))
+                .toList();
+    }
+
+    private void addFollower(QueueState queue, long key, long holder, Queue<Holder> holders) {
+        long follower = follower(queue, key, now);
+        if (follower != 0 && KeyDeliveries.notBefore(queue, key) <= now) {
+            holders.add(new Holder(key, holder, follower));
         }
     }
 

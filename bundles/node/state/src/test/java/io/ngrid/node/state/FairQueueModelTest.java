@@ -221,21 +221,14 @@ class FairQueueModelTest {
             return records.stream().filter(record -> record.status() == status).count();
         }
 
-        /** A browse lists every ready element once, in any pages, and begins with the one that a poll would take if no key waited. */
+        /** The rotation must know exactly the ready elements, or a queue would stall or deliver a held key. */
         private void checkOrder(QueueState queue) {
-            List<Long> all = queue.inDeliveryOrder(0, 10_000);
-            assertThat(all).containsExactlyInAnyOrderElementsOf(queue.readyFrom(0, 10_000));
-            int from = random.nextInt(all.size() + 2);
-            int max = 1 + random.nextInt(5);
-            assertThat(queue.inDeliveryOrder(from, max))
-                    .isEqualTo(all.subList(Math.min(from, all.size()), Math.min(from + max, all.size())));
             long now = fair.grid.state.time();
+            List<Long> allowed = queue.readyFrom(0, 10_000).stream()
+                    .filter(sequence -> KeyDeliveries.notBeforeElement(queue, sequence) <= now)
+                    .toList();
             if (queue.firstExpired(now) == Long.MAX_VALUE) {
-                assertThat(new Turns().next(queue, now))
-                        .isEqualTo(all.stream()
-                                .filter(sequence -> KeyDeliveries.notBeforeElement(queue, sequence) <= now)
-                                .findFirst()
-                                .orElse(Turns.NONE));
+                assertThat(new Turns().next(queue, now)).isIn(allowed.isEmpty() ? List.of(Turns.NONE) : allowed);
             }
         }
 

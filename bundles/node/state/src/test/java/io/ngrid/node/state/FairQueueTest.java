@@ -21,7 +21,10 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Turns [Q58], limits per key [Q59], and changes of those settings [Q60]. */
@@ -159,6 +162,47 @@ class FairQueueTest {
     }
 
     @Test
+    void theHoldersOfOneReceiveTakeTurnsForTheirFollowers() {
+        for (int max = 1; max <= 3; max++) {
+            FairGrid grid = new FairGrid(FAIR);
+            grid.offer("aaaaaaaaabbbbbbbbb");
+            Map<String, DeliveryRef> last = new TreeMap<>();
+            List<DeliveryRef> all = new ArrayList<>(grid.receive(2));
+            while (all.size() < 8) {
+                all.forEach(delivery -> last.put(grid.names(List.of(delivery)), delivery));
+                all.addAll(FairGrid.deliveries(
+                        grid.run(new DeliveryAction.ReceiveFollowing("q", List.copyOf(last.values()), max, LEASE))));
+            }
+            assertThat(grid.names(all)).isEqualTo("abababab");
+        }
+    }
+
+    @Test
+    void anElementThatWaitsForASlotBlamesNoDelayedOne() {
+        FairGrid grid = new FairGrid(FAIR.withOption("key.in.flight.max", "2"));
+        grid.offer("a", OfferOptions.NONE, 3_600 * SECOND);
+        grid.offer("aaa");
+        grid.receive(9);
+        assertThat(grid.run(new ElementAction.DeliverNow("q", 4)))
+                .isInstanceOfSatisfying(
+                        Result.Failed.class,
+                        failed -> assertThat(failed.message())
+                                .contains("key.in.flight.max")
+                                .doesNotContain("element 1"));
+    }
+
+    @Test
+    void aLeaseThatFailsAfterTheReturnToOneSlotOvertakesNothing() {
+        FairGrid grid = new FairGrid(THREE_SLOTS);
+        grid.offer("aaa");
+        List<DeliveryRef> held = grid.receive(2);
+        grid.run(new DeliveryAction.Nack(held.get(0), 0, true, ""));
+        grid.set(FAIR);
+        grid.run(new DeliveryAction.Nack(held.get(1), 0, true, ""));
+        assertThat(grid.receive(9)).extracting(DeliveryRef::sequence).containsExactly(1L);
+    }
+
+    @Test
     void everyKindOfDeliveryCountsForTheKeysRate() {
         FairGrid grid = new FairGrid(ONE_PER_SECOND);
         grid.offer("aaaaa");
@@ -243,7 +287,7 @@ class FairQueueTest {
             grid.offer("aaa");
             grid.run(new DeliveryAction.Release(grid.receive(1).get(0), 3_600 * SECOND));
             assertThat(grid.run(new ElementAction.DeliverNow("q", sequence))).isEqualTo(new Result.Done());
-            assertThat(grid.consume(9)).isEqualTo(sequence == 1 ? "aaa" : "aa");
+            assertThat(grid.receive(9)).extracting(DeliveryRef::sequence).containsExactly(1L, 2L, 3L);
         }
     }
 

@@ -230,8 +230,9 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         } else if (DeliveryLimits.rate(queue) == null && !queue.isFair()) {
             return LimitedPrefetch.Limit.IN_FLIGHT;
         }
-        // A large buffer would also undo the turns of a fair queue, and start elements of a key that is held meanwhile.
-        return queue.hasConcurrentKeys() || ExpectedElements.limitsInFlight(client.state(), id.queue())
+        // In a fair queue, a prefetched element takes a slot of its key, which would then wait for the job of another
+        // key.
+        return queue.isFair() || ExpectedElements.limitsInFlight(client.state(), id.queue())
                 ? LimitedPrefetch.Limit.BOTH
                 : LimitedPrefetch.Limit.RATE;
     }

@@ -646,7 +646,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public @Nullable E peek() {
-        List<E> head = browse(0, 1);
+        List<E> head =
+                client.level() < FeatureLevel.FAIR_QUEUES ? browse(0, 1) : decoded(calls.read(new Query.Head(name)));
         return head.isEmpty() ? null : head.get(0);
     }
 

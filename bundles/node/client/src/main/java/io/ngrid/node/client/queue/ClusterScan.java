@@ -101,10 +101,13 @@ class ClusterScan<E> implements QueueScan<E> {
         private boolean busy;
         private @Nullable QueueState examined;
 
-        /** Set while the queue's rate holds back the candidates, which no change of the queue ends [Q56]. */
+        /** Set while a rate or a hold delays the candidates, which no change of the queue ends [Q56]. */
         private volatile TaskTimer.@Nullable Task grantTimer;
 
         private boolean isGrantDue;
+
+        /** The candidates of the latest read. */
+        private List<Long> lastRead = List.of();
 
         Call(int max, long waitNanos) {
             this.max = max;
@@ -165,7 +168,8 @@ class ClusterScan<E> implements QueueScan<E> {
         @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than a needless search
         private List<Long> newCandidates(GridState state, QueueState current) {
             // On a test node, log time can advance without the timer.
-            isGrantDue |= grantTimer != null && DeliveryLimits.forReceives(current, state.time()) > 0;
+            isGrantDue |=
+                    grantTimer != null && DeliveryLimits.nextDelivery(current, lastRead, state.time()) <= state.time();
             if (current == examined && !isGrantDue) {
                 return List.of();
             }
@@ -176,6 +180,7 @@ class ClusterScan<E> implements QueueScan<E> {
 
         private void read(long queueCreated, List<Long> candidates) {
             busy = true;
+            lastRead = candidates;
             var unused = calls.readInternal(new Query.Chosen(queue, queueCreated, candidates))
                     .whenComplete((result, error) -> {
                         if (error != null) {

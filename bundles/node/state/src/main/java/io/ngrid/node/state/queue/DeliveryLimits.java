@@ -3,6 +3,7 @@ package io.ngrid.node.state.queue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code in.flight.max} and {@code delivery.rate} to the state of a queue [Q56], in addition to {@link KeyDeliveries}. All times are log times. */
@@ -57,6 +58,15 @@ public final class DeliveryLimits {
     /** The time from which the rates and holds allow a request that was made at {@code demand}; that time itself without any. */
     public static long nextDelivery(QueueState queue, long demand) {
         return Math.max(nextGrant(queue, demand), KeyDeliveries.earliest(queue));
+    }
+
+    /** The same for a request that names elements: the time from which any of them is allowed. */
+    public static long nextDelivery(QueueState queue, List<Long> sequences, long demand) {
+        long earliestKey = sequences.stream()
+                .mapToLong(sequence -> KeyDeliveries.notBeforeElement(queue, sequence))
+                .min()
+                .orElse(0);
+        return Math.max(nextGrant(queue, demand), earliestKey);
     }
 
     /** The same for {@code delivery.rate} alone. */

@@ -71,9 +71,8 @@ public record KeyConversion(boolean firstPass, long from) {
     private static boolean mustWait(QueueState queue, long sequence, DeliveryRecord record) {
         OrderingKeys.Key key =
                 Objects.requireNonNull(queue.deliveries().ordering().get(record.orderingKey()));
-        long first = key.blocked().first();
         return !key.followers().isEmpty()
                 || key.yieldsToRedriven(sequence, record)
-                || (first != 0 && first < sequence && !record.ttlExempt());
+                || key.hasOvertaken(sequence, record);
     }
 }

@@ -3,6 +3,7 @@ package io.ngrid.node.state.queue;
 import io.ngrid.node.collect.PackedMap;
 import io.ngrid.node.collect.SequenceTree.Node;
 import io.ngrid.spi.settings.DeliveryRate;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -90,8 +91,34 @@ public final class KeyDeliveries {
                 : queue.with(queue.fairness().held(key, Math.max(until, heldUntil(queue, key))));
     }
 
-    public static QueueState withoutHold(QueueState queue, long key) {
-        return heldUntil(queue, key) == 0 ? queue : queue.with(queue.fairness().held(key, 0));
+    /** Ends the hold of a key. The elements of a concurrent key that have returned for no longer than the hold become due as well. */
+    public static QueueState withoutHold(QueueState queue, long key, long now) {
+        long end = heldUntil(queue, key);
+        if (end <= now) {
+            return queue;
+        }
+        QueueState after = queue.with(queue.fairness().held(key, 0));
+        OrderingKeys.Key elements =
+                Objects.requireNonNull(queue.deliveries().ordering().get(key));
+        for (long sequence :
+                queue.hasConcurrentKeys() ? elements.followers().add(elements.active()) : List.<Long>of()) {
+            DeliveryRecord record = queue.record(sequence);
+            if (record != null
+                    && record.status() != DeliveryRecord.Status.IN_FLIGHT
+                    && record.wasDelivered()
+                    && record.deadline() <= end) {
+                after = after.requeued(sequence, record.ready(record.attempts()));
+            }
+        }
+        return after;
+    }
+
+    /** The number of elements that have the key of an element, and are not blocked. With one slot, they are those in flight. */
+    public static int unblockedCount(QueueState queue, long sequence) {
+        DeliveryRecord record = queue.record(sequence);
+        OrderingKeys.Key key =
+                record == null ? null : queue.deliveries().ordering().get(record.orderingKey());
+        return key == null ? 0 : 1 + key.followers().size();
     }
 
     /** The number of keys whose last grant is remembered. */

@@ -89,6 +89,11 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
                     && (!element.ttlExempt() || redriven.first() < sequence);
         }
 
+        /** Whether a blocked element was offered before an element that was not redriven. */
+        boolean hasOvertaken(long sequence, DeliveryRecord element) {
+            return !element.ttlExempt() && !blocked.isEmpty() && blocked.first() < sequence;
+        }
+
         private boolean hasOthers() {
             return hasBlocked() || !followers.isEmpty();
         }

@@ -611,11 +611,9 @@ public final class QueueState {
         return options().ranked() > 0 && !isStrict();
     }
 
-    /** Up to {@code max} ready sequences in delivery order, from a zero-based position on. */
+    /** Up to {@code max} ready sequences in delivery order, from a zero-based position on. Disregards the {@link Turns} of a fair queue. */
     public List<Long> inDeliveryOrder(long position, int max) {
-        if (isFair() && !isConverting()) {
-            return Turns.inOrder(this, position, max);
-        } else if (!usesPriorities()) {
+        if (!usesPriorities()) {
             return readyFrom(readyAt(position), max);
         }
         List<Long> found = new ArrayList<>();
@@ -632,7 +630,7 @@ public final class QueueState {
         return found;
     }
 
-    /** Up to {@code max} ready sequences that follow an element in delivery order, disregarding turns. That element need not exist any more. */
+    /** Up to {@code max} ready sequences that follow an element in delivery order. That element need not exist any more. */
     public List<Long> inDeliveryOrderAfter(int priority, long sequence, int max) {
         if (isStrict() || origin != null) {
             return readyFrom(sequence + 1, max);
@@ -1098,8 +1096,11 @@ public final class QueueState {
         return deliveries.firstBlocked(time);
     }
 
-    /** The element that a blocked one waits for: the first of its ordering key. */
+    /** The element that a blocked one waits for: the first of its ordering key. For a concurrent key, it is the ready one, or 0 if no slot is free. */
     public long blocker(DeliveryRecord blocked) {
+        if (hasConcurrentKeys()) {
+            return fairness().rotation().get(blocked.orderingKey()).ready();
+        }
         return Objects.requireNonNull(deliveries.ordering().get(blocked.orderingKey()))
                 .active();
     }
@@ -1132,6 +1133,20 @@ public final class QueueState {
         return active.status() == DeliveryRecord.Status.READY
                 ? taken(key.active(), active.blocked())
                 : with(deliveries.with(key.active(), active.blocked()));
+    }
+
+    /**
+     * Blocks an element that has just returned if an earlier one of its key is blocked. It has overtaken that one while the key was
+     * concurrent [Q60], or before a poll was undone.
+     */
+    public QueueState yieldToEarlier(long sequence, long orderingKey) {
+        OrderingKeys.Key key = orderingKey == 0 || hasConcurrentKeys()
+                ? null
+                : deliveries.ordering().get(orderingKey);
+        DeliveryRecord active = key == null || key.active() != sequence ? null : record(sequence);
+        return key != null && active != null && key.hasOvertaken(sequence, active)
+                ? taken(sequence, active, active.blocked())
+                : this;
     }
 
     /** Prepares for {@link #follower}. */

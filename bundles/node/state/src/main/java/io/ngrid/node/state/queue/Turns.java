@@ -3,8 +3,6 @@ package io.ngrid.node.state.queue;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.node.collect.SequenceSet;
 import io.ngrid.node.collect.SequenceTree.Node;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -36,6 +34,17 @@ public final class Turns {
         return next == NONE || queue.deliverable(List.of(next), now).isEmpty() ? NONE : next;
     }
 
+    /** The element that a queue of any order delivers next. If every key has to wait, it is of the one that is due first. {@link #NONE} if none is ready. */
+    public static long head(QueueState queue, long now) {
+        if (queue.isFair() && !queue.isConverting()) {
+            long next = new Turns().next(queue, Math.max(now, KeyDeliveries.earliest(queue)));
+            if (next != NONE) {
+                return next;
+            }
+        }
+        return queue.size() == 0 ? NONE : queue.inDeliveryOrder(0, 1).get(0);
+    }
+
     /** Ends the turn of an element's key, or of the elements without one. The caller must then remove the element from the ready ones. */
     public static QueueState served(QueueState queue, long key) {
         return queue.with(queue.fairness().served(key));
@@ -53,51 +62,6 @@ public final class Turns {
         return ready == (rotation.sharedTurn() != 0)
                 ? queue
                 : queue.with(queue.fairness().with(rotation.withSharedTurn(ready)));
-    }
-
-    /**
-     * Up to {@code max} ready elements in the order of their turns, from a zero-based position on. Within a priority, the elements without a key
-     * follow all others, except the first. Disregards rates and holds.
-     */
-    static List<Long> inOrder(QueueState queue, long position, int max) {
-        List<Long> found = new ArrayList<>();
-        long skip = position;
-        for (int priority = OfferOptions.MAX_PRIORITY; priority >= 0 && found.size() < max; priority--) {
-            long count = queue.readyCount(priority);
-            if (skip < count) {
-                addInOrder(queue, priority, skip, max, found);
-            }
-            skip = Math.max(0, skip - count);
-        }
-        return found;
-    }
-
-    private static void addInOrder(QueueState queue, int priority, long position, int max, List<Long> found) {
-        Rotation rotation = queue.fairness().rotation();
-        long keyed = rotation.keyed().get(priority).count();
-        long shared = queue.readyCount(priority) - keyed;
-        long sharedPlace = shared > 0 ? Rotation.place(priority, rotation.sharedTurn()) : NONE;
-        Iterator<Node<Rotation.Turn>> turns = rotation.order().from(Rotation.place(priority, 0));
-        long sharedListed = position > keyed ? 1 : 0;
-        long listed = position > keyed ? keyed + 1 : 0;
-        while (listed < keyed + sharedListed && found.size() < max) {
-            Node<Rotation.Turn> turn = turns.next();
-            if (sharedListed == 0 && sharedPlace < turn.key) {
-                sharedListed = 1;
-                if (listed++ >= position) {
-                    found.add(sharedAt(queue, priority, 0));
-                }
-            }
-            if (listed++ >= position && found.size() < max) {
-                found.add(turn.value.sequence());
-            }
-        }
-        long rank = Math.max(sharedListed, position - keyed);
-        for (long next = rank < shared ? sharedAt(queue, priority, rank) : NONE;
-                next != NONE && found.size() < max;
-                next = sharedFrom(queue, priority, next + 1)) {
-            found.add(next);
-        }
     }
 
     /** The highest priority of a ready element without a key; -1 if there is none. */
