@@ -149,9 +149,9 @@ class TenantsExampleTest {
         DeliveryListener<String> worker = delivery -> {
             HttpResponse<Void> response = callPartner(delivery.orderingKey().orElseThrow(), delivery.element());
             if (response.statusCode() == 429) {
-                long seconds =
-                        response.headers().firstValueAsLong("Retry-After").orElse(30);
-                delivery.release(Duration.ofSeconds(seconds));
+                String after = response.headers().firstValue("Retry-After").orElse("");
+                boolean isSeconds = after.matches("[0-9]{1,7}"); // it can also be a date
+                delivery.release(Duration.ofSeconds(isSeconds ? Long.parseLong(after) : 30));
             } else if (response.statusCode() >= 300) {
                 throw new IOException("the partner answered " + response.statusCode());
             }

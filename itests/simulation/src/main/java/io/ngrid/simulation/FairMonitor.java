@@ -294,7 +294,7 @@ final class FairMonitor {
                 () -> "a strict queue delivers " + sequences + " while an element is in flight");
     }
 
-    /** Checks that an element may be delivered, whoever's turn it is. Returns null if it is not even in the queue. */
+    /** Checks that an element may be delivered, regardless of the turns. Returns null if it is not even in the queue. */
     private @Nullable ModelElement permitted(long sequence, boolean follows) {
         ModelElement element = elements.get(sequence);
         if (element == null || element.isInFlight() || element.due > clock.now()) {

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The promises of docs/java/fair-queues.md, with manual time. The first character of an element is its key. */
 @ExtendWith(NGridExtension.class)
@@ -77,24 +79,6 @@ class FairQueuesTest {
         queue.addAll(List.of("first", "second"));
         offer(queue, "b1");
         assertThat(queue.browse(0, 20)).containsExactly("a1", "first", "second", "b1");
-    }
-
-    @Test
-    void aBusyWorkerPrefetchesNoOtherKey() throws InterruptedException {
-        DistributedQueue<String> queue = queue(FAIR, "a1 b1");
-        CountDownLatch finish = new CountDownLatch(1);
-        try (QueueConsumer worker = queue.consume(ConsumerSettings.DEFAULT.withPrefetch(10), element -> {
-            seen.add(element);
-            finish.await();
-        })) {
-            await().until(() -> !seen.isEmpty());
-            try {
-                assertThat(queue.receive(Duration.ofSeconds(5), HOUR).map(Delivery::element))
-                        .contains("b1");
-            } finally {
-                finish.countDown();
-            }
-        }
     }
 
     @Test
@@ -162,9 +146,10 @@ class FairQueuesTest {
         assertThat(seen).containsExactly("a1", "a2", "a3");
     }
 
-    @Test
-    void aBusyWorkerPrefetchesNoSecondSlot() throws InterruptedException {
-        DistributedQueue<String> queue = queue(TWO_SLOTS, "a1 a2 a3");
+    @ParameterizedTest
+    @CsvSource({"1, b1", "2, a2"})
+    void aBusyWorkerPrefetchesNothing(String slots, String next) throws InterruptedException {
+        DistributedQueue<String> queue = queue(FAIR.withOption("key.in.flight.max", slots), "a1 " + next);
         CountDownLatch finish = new CountDownLatch(1);
         try (QueueConsumer worker = queue.consume(ConsumerSettings.DEFAULT.withPrefetch(10), element -> {
             seen.add(element);
@@ -173,7 +158,7 @@ class FairQueuesTest {
             await().until(() -> !seen.isEmpty());
             try {
                 assertThat(queue.receive(Duration.ofSeconds(30), HOUR).map(Delivery::element))
-                        .contains("a2");
+                        .contains(next);
             } finally {
                 finish.countDown();
             }

@@ -14,6 +14,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Provenance;
+import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
@@ -74,6 +75,10 @@ final class TargetSettings {
         }
         if (deadLetters > 0) { // a limit would drop them
             adopted = Settings.DEAD_LETTERS_MAX.with(adopted, null);
+        }
+        DeliveryOrder order = Settings.order(current.deliveries());
+        if (order != null && order != DeliveryOrder.FAIR) { // it keeps that order, which has no limits per key
+            adopted = Settings.KEY_RATE.with(Settings.KEY_IN_FLIGHT_MAX.with(adopted, null), null);
         }
         QueueSettings result = target.totalSize() > 0 ? current : Settings.QUEUE.orElse(current, saved.with(adopted));
         compare(subject, QUEUE_ORDER, result, saved);

@@ -447,6 +447,13 @@ class ClusterLoaderTest {
     }
 
     @Test
+    void aTargetWithAnotherOrderAdoptsNoLimitPerKey() throws IOException {
+        load(QUEUE.replace("}", ",'strict':true}"), false);
+        assertThat(load(QUEUE.replace("}", ",'order':'fair','keyRate':'1/1s','keyInFlightMax':4}") + ELEMENT, false))
+                .contains("queue q = 1", "keeps its order = strict (source: fair)", "keeps its key.rate = none");
+    }
+
+    @Test
     void anExistingQueueAdoptsSettingsOnlyWhileEmptyAndDifferencesAreReported() throws IOException {
         load(QUEUE.replace("}", ",'maxDeliveries':5}"), false);
         assertThat(load(QUEUE.replace("}", ",'maxDeliveries':3,'strict':true}") + ELEMENT, false))

@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  * neighbouring entries into a {@link Page}. Each entry is in one place only. Equality is by entries.
  */
 public final class PackedMap<V> implements Iterable<Node<V>> {
-    /** The maximum number of entries that are not packed. */
+    /** The usual maximum number of entries that are not packed. */
     public static final int MAX_RECENT = 1_024;
+
+    /**
+     * That maximum for a map whose entries all keep changing in no order, in about 13 MB. Beyond it, each change rewrites a page, which takes several
+     * times as long.
+     */
+    public static final int MAX_RECENT_IF_SCATTERED = 131_072;
 
     /**
      * A page with fewer entries is unpacked, and its entries later join a neighbouring page. The first page is exempt, because it is usually
@@ -235,11 +241,11 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
     }
 
     private PackedMap<V> packed() {
-        if (recent.size() <= MAX_RECENT) {
+        if (recent.size() <= layout.maxRecent()) {
             return this;
         }
         PackedMap<V> map = beginEdit();
-        while (map.recent.size() > MAX_RECENT) {
+        while (map.recent.size() > layout.maxRecent()) {
             map = map.packNext();
         }
         return map.editing(recent.editor());

@@ -54,6 +54,11 @@ public interface RowLayout<V> {
     /** The estimated heap that a value retains while it is not packed. */
     long bytes(V value);
 
+    /** The maximum number of entries that are not packed. */
+    default int maxRecent() {
+        return PackedMap.MAX_RECENT;
+    }
+
     /** The estimated heap that a string retains. */
     static long stringBytes(String text) {
         return 44 + (long) text.length() * (text.chars().allMatch(c -> c <= 0xff) ? 1 : 2);

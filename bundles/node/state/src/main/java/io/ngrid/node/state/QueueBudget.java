@@ -10,6 +10,7 @@ import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -251,6 +252,9 @@ public record QueueBudget(long bytes, String node) {
         long elements = queue.memoryBytes() - keys;
         if (letters > Math.max(keys, elements)) {
             return "Purge or redrive its dead letters";
+        }
+        if (2 * KeyDeliveries.grantBytes(queue) > queue.memoryBytes()) {
+            return "It remembers the last grant of each ordering key: shorten the period of key.rate, or remove that limit";
         }
         return keys > elements
                 ? "Shorten its dedup.window, or wait until keys expire"

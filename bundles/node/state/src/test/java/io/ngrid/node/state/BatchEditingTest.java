@@ -53,13 +53,17 @@ class BatchEditingTest {
                 random.nextInt(20) == 0 ? SECOND : 0);
     }
 
-    @Property(tries = 10, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 16, shrinking = ShrinkingMode.OFF)
     void aBatchEqualsItsActionsAndLeavesThePreviousStateIntact(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         TestGrid grid = TestGrid.withSession();
         grid.upgradeTo(FeatureLevel.LATEST);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")
-                .with(DeliverySettings.UNSET
+                .with((random.nextBoolean()
+                                ? DeliverySettings.UNSET
+                                : FairGrid.FAIR
+                                        .withOption("key.in.flight.max", Integer.toString(1 + random.nextInt(3)))
+                                        .withOption("key.rate", "3/1s"))
                         .withDedupWindow(Duration.ofSeconds(10))
                         .withElementTtl(Duration.ofHours(1)))));
         grid.createQueue("dropping", 5, FullPolicy.DROP_OLDEST);

@@ -2,13 +2,17 @@ package io.ngrid.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +23,30 @@ import org.junit.jupiter.api.Test;
 class ThroughputTest {
     private static final int ENTRIES = 300_000;
     private static final int WINDOW = 64;
+
+    /** Each key has three elements or more, so that every acknowledgement activates another one. */
+    @Test
+    void deliveriesOfAFairQueueByItsNumberOfKeys() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        for (DeliverySettings settings : List.of(
+                DeliverySettings.UNSET,
+                FairGrid.FAIR,
+                FairGrid.FAIR.withOption("key.in.flight.max", "4").withOption("key.rate", "1000000000/1s"))) {
+            for (int keys : List.of(10, 100_000)) {
+                FairGrid grid = new FairGrid(settings);
+                for (int i = 0; i < ENTRIES; i++) {
+                    grid.offer("key" + i % keys, OfferOptions.NONE, 0);
+                }
+                long begin = threads.getCurrentThreadCpuTime();
+                for (int i = 0; i < ENTRIES / 2; i++) {
+                    grid.ack(grid.receive(1));
+                }
+                long nanos = (threads.getCurrentThreadCpuTime() - begin) / (ENTRIES / 2);
+                System.out.printf("%s, %,d keys: %,d ns per delivery%n", settings.options(), keys, nanos);
+                assertThat(grid.queue().totalSize()).isEqualTo(ENTRIES / 2);
+            }
+        }
+    }
 
     @Test
     void smallOffersAndPolls() {

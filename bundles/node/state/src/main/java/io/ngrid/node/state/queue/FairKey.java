@@ -1,6 +1,7 @@
 package io.ngrid.node.state.queue;
 
 import io.ngrid.api.OfferOptions;
+import io.ngrid.node.collect.PackedMap;
 import io.ngrid.node.collect.RowLayout;
 import io.ngrid.node.collect.SequenceTree.Aggregator;
 
@@ -56,6 +57,11 @@ record FairKey(long turn, long ready, int priority, long heldUntil) {
         @Override
         public long bytes(FairKey key) {
             return 40;
+        }
+
+        @Override
+        public int maxRecent() {
+            return PackedMap.MAX_RECENT_IF_SCATTERED;
         }
     }
 }

@@ -17,7 +17,7 @@ public record KeyConversion(boolean firstPass, long from) {
     static final KeyConversion START = new KeyConversion(true, 1);
     static final KeyConversion DONE = new KeyConversion(false, 0);
 
-    /** Passing over this many blocked elements costs about as much as converting one element. */
+    /** Skipping this many blocked elements costs about as much as converting one element. */
     private static final int SKIPS_PER_STEP = 50;
 
     boolean isDone() {

@@ -126,6 +126,11 @@ public final class KeyDeliveries {
         return queue.fairness().grants().byKey().size();
     }
 
+    /** The part of {@link QueueState#memoryBytes} that they take. */
+    public static long grantBytes(QueueState queue) {
+        return queue.fairness().grants().byKey().memoryBytes();
+    }
+
     /** When the oldest of those grants is forgotten; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public static long grantsDeadline(QueueState queue) {
         return queue.fairness().grants().deadline(queue.fairness().rate());

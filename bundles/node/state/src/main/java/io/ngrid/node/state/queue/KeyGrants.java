@@ -71,5 +71,10 @@ record KeyGrants(PackedMap<Grants> byKey) {
         public long bytes(Grants grants) {
             return 32;
         }
+
+        @Override
+        public int maxRecent() {
+            return PackedMap.MAX_RECENT_IF_SCATTERED;
+        }
     }
 }

@@ -72,6 +72,7 @@ class QueueMemoryTest {
         IN_FLIGHT(8, (queue, item, random) -> queue.append(1).taken(1L + item, lease(item))),
         FEW_ORDERING_KEYS(18, (queue, item, random) -> ordered(queue, random.nextInt(100))),
         DISTINCT_ORDERING_KEYS(28, (queue, item, random) -> ordered(queue, item)),
+        KEYS_OF_A_FAIR_QUEUE(150, (queue, item, random) -> ordered(queue, item)),
         PAIRS_OF_ORDERING_KEYS(100, (queue, item, random) -> ordered(queue, item / 2)),
         SIZES(7, (queue, item, random) -> queue.append(1).withSize(1L + item, random.nextInt(65_536))),
         SCATTERED_READY_RUNS(6, (queue, item, random) -> queue.append(1).skip(1 + random.nextInt(9))),
@@ -93,6 +94,8 @@ class QueueMemoryTest {
                 case DEAD_LETTERS, SCATTERED_DEAD_LETTERS, DEAD_LETTERS_OF_LEVEL_9 ->
                     QueueState.deadLetters(EMPTY, SETTINGS);
                 case SIZES -> EMPTY.with(SETTINGS.with(DeliverySettings.UNSET.withCapacityBytes(Long.MAX_VALUE)));
+                case KEYS_OF_A_FAIR_QUEUE ->
+                    EMPTY.with(SETTINGS.with(DeliverySettings.UNSET.withOption("order", "fair")));
                 default -> EMPTY;
             };
             Random random = new Random(1);
