@@ -124,7 +124,7 @@ class KeyBacklogsTest {
         long sequence = assertFirstForAnHour(name, slots == 1 ? 1 : 3, Cause.RELEASE);
 
         queues.deliverElement(name, sequence);
-        assertFirst(name, slots - 1, sequence, Cause.TURN);
+        assertFirst(name, slots - 1, 1, Cause.TURN); // the released element is due too
     }
 
     @Test
