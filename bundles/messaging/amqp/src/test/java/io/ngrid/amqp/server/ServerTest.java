@@ -77,6 +77,9 @@ class ServerTest {
                     .isEqualTo(new Other("a"))
                     .hasSameHashCodeAs(new Other("a"))
                     .hasToString("Other[value=a]");
+            // Newer JDKs keep it softly, if it has a separate loader. Only a lack of memory clears that reference.
+            assertThatThrownBy(() -> assertThat(new long[Integer.MAX_VALUE - 8]).isNull())
+                    .isInstanceOf(OutOfMemoryError.class);
             await().atMost(Timeouts.HANG).until(() -> {
                 System.gc();
                 return loader.get() == null;
