@@ -71,9 +71,9 @@ public final class KeyDeliveries {
         return Objects.requireNonNull(queue.record(turn.sequence())).orderingKey();
     }
 
-    /** Counts the delivery of an element that has just left the ready or blocked ones, and makes its successor ready if the key allows that. */
+    /** Counts the delivery of an element that has just left the ready or blocked ones of a fair queue, and makes its successor ready if the key allows that. */
     public static QueueState delivered(QueueState queue, long key, long now, int level) {
-        return queue.isFair() ? queue.with(queue.fairness().granted(key, now)).unblock(now, level) : queue;
+        return queue.with(queue.fairness().granted(key, now)).unblock(now, level);
     }
 
     /** Lets a new lease share the slot of the one that it follows [Q41]. With one slot for each key, it does so anyway. */

@@ -1168,8 +1168,8 @@ public final class QueueState {
     }
 
     /**
-     * Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. Returns this object if there
-     * are none, or if the key is concurrent.
+     * Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. The leases of a concurrent
+     * key are independent, and remain.
      */
     public QueueState withoutFollowers(long sequence, DeliveryRecord record) {
         QueueState after = this;
@@ -1207,10 +1207,10 @@ public final class QueueState {
 
     /** Activates the next element of each ordering key that has lost its active element [Q27], or that has a free slot [Q59]. */
     public QueueState unblock(long now, int level) {
-        if (!isFair()) {
-            return withSuccessors(now, level);
-        }
         QueueState after = withSuccessors(now, level);
+        if (!isFair()) {
+            return after;
+        }
         return Turns.withSharedTurn(
                 after.fairness().changed().isEmpty() ? after : ConcurrentKeys.settle(after, now, level));
     }
