@@ -53,8 +53,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <proton-j.version>0.35.0</proton-j.version>
     <protonj2.version>1.5.0</protonj2.version>
-    <qpid-jms.jakarta.version>2.10.0</qpid-jms.jakarta.version>
-    <qpid-jms.javax.version>1.16.0</qpid-jms.javax.version>
+    <qpid-jms.jakarta.version>2.11.0</qpid-jms.jakarta.version>
+    <qpid-jms.javax.version>1.17.0</qpid-jms.javax.version>
     <pooled-jms.jakarta.version>3.2.6</pooled-jms.jakarta.version>
     <pooled-jms.javax.version>2.0.9</pooled-jms.javax.version>
     <jms-api.jakarta.version>3.1.0</jms-api.jakarta.version>
@@ -89,10 +89,10 @@
     <awaitility.version>4.4.1</awaitility.version>
     <camel.version>4.22.0</camel.version>
     <camel4.lts.version>4.18.0</camel4.lts.version>
-    <h2.version>2.5.252</h2.version>
+    <h2.version>2.6.260</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <mariadb.version>4.0.0</mariadb.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <guava.testlib.version>33.8.0-jre</guava.testlib.version>
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>

@@ -15,14 +15,13 @@
   <description>Tests of the AMQP server with other projects' clients and suites</description>
 
   <properties>
-    <activemq.version>6.2.8</activemq.version>
-    <activemq5.version>5.19.2</activemq5.version>
-    <amqp-boot.version>4.2.0</amqp-boot.version>
-    <amqp-spring.version>7.1.0</amqp-spring.version>
-    <artemis.version>2.57.0</artemis.version>
-    <jackson3.version>3.1.8</jackson3.version>
+    <activemq.version>6.4.1</activemq.version>
+    <activemq5.version>5.19.8</activemq5.version>
+    <amqp-spring.version>7.1.1</amqp-spring.version>
+    <artemis.version>2.58.0</artemis.version>
+    <jackson3.version>3.1.10</jackson3.version>
     <older-netty.version>4.1.130.Final</older-netty.version>
-    <spring-amqp.version>4.2.0</spring-amqp.version>
+    <spring-amqp.version>4.2.1</spring-amqp.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <vertx.version>5.2.5</vertx.version>
     <!-- These tests spend much of their time waiting for timeouts. -->
@@ -233,10 +232,10 @@
                 <artifactItem><groupId>org.springframework</groupId><artifactId>spring-messaging</artifactId><version>${amqp-spring.version}</version></artifactItem>
                 <artifactItem><groupId>org.springframework.amqp</groupId><artifactId>spring-amqp</artifactId><version>${spring-amqp.version}</version></artifactItem>
                 <artifactItem><groupId>org.springframework.amqp</groupId><artifactId>spring-amqp-client</artifactId><version>${spring-amqp.version}</version></artifactItem>
-                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${amqp-boot.version}</version></artifactItem>
-                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-amqp</artifactId><version>${amqp-boot.version}</version></artifactItem>
-                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${amqp-boot.version}</version></artifactItem>
-                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-jackson</artifactId><version>${amqp-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-amqp</artifactId><version>${spring-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot.version}</version></artifactItem>
+                <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-jackson</artifactId><version>${spring-boot.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.qpid</groupId><artifactId>protonj2-client</artifactId><version>${protonj2.version}</version></artifactItem>
                 <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson3.version}</version></artifactItem>
                 <artifactItem><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version></artifactItem>

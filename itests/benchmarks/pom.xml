@@ -15,11 +15,11 @@
   <description>Benchmarks that compare NGrid with similar products in one run</description>
 
   <properties>
-    <artemis.version>2.57.0</artemis.version>
-    <activemq.version>6.2.8</activemq.version>
-    <xchart.version>3.8.8</xchart.version>
-    <kafka.version>4.3.2</kafka.version>
-    <jetcd.version>0.8.5</jetcd.version>
+    <artemis.version>2.58.0</artemis.version>
+    <activemq.version>6.4.1</activemq.version>
+    <xchart.version>4.0.4</xchart.version>
+    <kafka.version>4.4.0</kafka.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <protobuf.version>3.25.5</protobuf.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <ngrid.test.jvmOptions>-Xmx1g</ngrid.test.jvmOptions>

@@ -20,7 +20,7 @@
     <spring.version>6.2.19</spring.version>
     <micrometer.version>1.15.12</micrometer.version>
     <prometheus.version>1.3.10</prometheus.version>
-    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
     <maven.compiler.parameters>true</maven.compiler.parameters>
   </properties>
 
@@ -164,13 +164,13 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>2.3.232</version>
+      <version>${h2.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-core</artifactId>
-      <version>5.24.0</version>
+      <version>5.25.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

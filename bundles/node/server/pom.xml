@@ -110,7 +110,7 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
       <!-- 7.1 reads the range SUN-SUN differently, and stored schedules must keep their meaning. -->
-      <version>7.0.8</version>
+      <version>7.1.1</version>
       <scope>test</scope>
     </dependency>
     <!-- For its mutants. -->

@@ -20,7 +20,7 @@
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
-        <version>3.33.2</version>
+        <version>3.40.2.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -20,7 +20,7 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-stack-depchain</artifactId>
-        <version>4.5.27</version>
+        <version>4.5.36</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
