@@ -142,16 +142,21 @@ record LoadPlan(
                 : 0;
     }
 
-    /**
-     * A single follower sends elements that outlast the election timeout one at a time, and the leader's port is idle while each arrives. A disk
-     * writes nothing during an fsync, and the windows aim for one in each 100 ms of writing.
-     */
+    /** A disk writes nothing during an fsync, and the windows aim for one in each 100 ms of writing. */
     double usableShare() {
-        if (diskRate != Bandwidth.UNLIMITED) {
-            return 100.0 * MILLI / (100 * MILLI + fsyncNanos);
+        return diskRate == Bandwidth.UNLIMITED ? portShare() : 100.0 * MILLI / (100 * MILLI + fsyncNanos);
+    }
+
+    /**
+     * Each node sends elements that outlast the election timeout one at a time, and a follower's acknowledgements wait behind its element. If
+     * all followers happen to send theirs together, the leader's port is therefore idle until these have arrived.
+     */
+    double portShare() {
+        if (calls != Calls.OFFERS || portNanos(elementBytes) <= ELECTION_TIMEOUT) {
+            return 1;
         }
-        boolean oneAtATime = calls == Calls.OFFERS && callingNodes == 1 && portNanos(elementBytes) > ELECTION_TIMEOUT;
-        return oneAtATime ? (nodes - 1.0) / nodes : 1;
+        double copiesSent = callers() * (nodes - 1.0);
+        return copiesSent / (copiesSent + Math.min(callingNodes, nodes - 1));
     }
 
     /** The longest delay of a renewal that has reached the leader [R8]. The manual adds the time for one element on its way there. */

@@ -32,10 +32,11 @@ import org.jspecify.annotations.Nullable;
  * an election timeout for two elements, the leader may also transfer leadership once and get it back.
  *
  * <p>The callers that limit themselves use at least half of the leader's port or disk, and a load above that capacity
- * uses at least 70 %. That excludes the time in which the port waits for a single follower's next element, if each
+ * uses at least 70 %. That excludes the time in which the port waits for the followers' next elements, if each
  * outlasts the election timeout. For a disk, it excludes one fsync for each 100 ms of writing.
  *
- * <p>At least 80 % of the measured rate, or of a lower offered one, completes. After a broken link, the stranded voter
+ * <p>At least 80 % of the measured rate, or of a lower offered one, completes. That wait for the followers is excluded here too,
+ * because it depends on their phases, which can differ from those in the control. After a broken link, the stranded voter
  * must catch up while the load continues, and the rate is measured after that. The entries by which a voter
  * catches up during a measurement count too, up to a third of the total. A caller whose node has lost leadership, and
  * which sends one element at a time, is allowed the time of the additional copy. After the fault, the larger of these
@@ -250,7 +251,8 @@ final class LoadSimulation {
                 epoch() == epoch + handbacks || transferred,
                 "[E8]",
                 "the load has caused " + (epoch() - epoch) + " epochs " + phase);
-        double expected = MIN_GOODPUT * Math.min(1, plan.factor()) * control * share;
+        double attainable = plan.portShare() < 1 ? plan.portShare() * plan.capacity() : control;
+        double expected = MIN_GOODPUT * Math.min(attainable, Math.min(1, plan.factor()) * control) * share;
         require(
                 completed >= expected,
                 "[R8]",

@@ -107,9 +107,10 @@ class SeedRegressionTest {
      * [S5] A call was never woken, because an earlier one had not fitted and had then left.
      * [R7] The leader stopped counting the results below the floor of a write that it did not propose.
      * [M9] A degraded voter was also reported as behind.
+     * [R8] The simulator did not allow for followers that send their large elements at the same time.
      */
     @ParameterizedTest
-    @ValueSource(longs = {660_204, 660_235, 807_198, 811_268, 813_568, 814_090, 2_300_069})
+    @ValueSource(longs = {660_204, 660_235, 807_198, 811_268, 813_568, 814_090, 2_300_069, 12_500_688, 12_500_952})
     @Tag("proof")
     void formerlyFailingSeedsWithAllWorkloadsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
