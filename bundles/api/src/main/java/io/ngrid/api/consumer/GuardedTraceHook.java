@@ -128,7 +128,11 @@ final class GuardedTraceHook implements TraceHook {
         private Map<String, String> validHeaders() {
             OfferOptions valid = OfferOptions.NONE;
             for (Map.Entry<String, String> header : span.headers().entrySet()) {
-                valid = valid.withHeader(header.getKey(), header.getValue());
+                try {
+                    valid = valid.withHeader(header.getKey(), header.getValue());
+                } catch (IllegalArgumentException tooLarge) {
+                    break; // the first headers are useful without the others
+                }
             }
             return valid.headers();
         }

@@ -13,10 +13,13 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,6 +47,20 @@ class LimitsTest {
         assertThat(headers(orders).get(0)).containsKey("traceparent").containsEntry("tracestate", "vendor=1");
         assertThat(headers(orders).get(1)).containsKey("traceparent");
         assertThat(headers(orders).get(2)).doesNotContainKey("traceparent");
+    }
+
+    @Test
+    void aTraceStateThatExceedsTheLengthOfHeadersIsOmittedAlone() {
+        String state = IntStream.range(0, 32)
+                .mapToObj(vendor -> "vendor" + vendor + "=" + "x".repeat(200))
+                .collect(Collectors.joining(","));
+        try (Scope scope = W3cHeaders.extract(Map.of("traceparent", FOREIGN, "tracestate", state))
+                .makeCurrent()) {
+            assertThat(Span.current().getSpanContext().getTraceState().size()).isEqualTo(32);
+            orders.offer("a");
+        }
+
+        assertThat(headers(orders).get(0)).containsOnlyKeys("traceparent");
     }
 
     @Test
