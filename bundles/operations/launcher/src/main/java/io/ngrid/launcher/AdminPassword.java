@@ -13,10 +13,13 @@ import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -47,7 +50,7 @@ public final class AdminPassword {
         }
     }
 
-    /** Changes nothing if the file lacks the placeholder, or defines the user in another line. */
+    /** Keeps the text if the file lacks the placeholder, or defines the user in another line. */
     static void generate(Path users) throws IOException {
         try {
             if (Files.exists(users) && needsPassword(Files.readString(users, ISO_8859_1))) {
@@ -58,6 +61,22 @@ public final class AdminPassword {
                     "cannot generate the password of the user karaf in " + users + " (" + e
                             + "); let this user read the file and write its directory, or enter a password in the file",
                     e);
+        }
+        hideFromOthers(users);
+    }
+
+    /** The shipped file is readable by all, and an operator may have entered a password before the first start. */
+    private static void hideFromOthers(Path users) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(users, PosixFileAttributeView.class);
+        try {
+            if (view != null) {
+                Set<PosixFilePermission> permissions = view.readAttributes().permissions();
+                if (permissions.remove(PosixFilePermission.OTHERS_READ)) {
+                    view.setPermissions(permissions);
+                }
+            }
+        } catch (FileSystemException e) {
+            // The file is missing, read-only or another user's. Its owner has then chosen who reads it.
         }
     }
 

@@ -56,6 +56,16 @@ class AdminPasswordTest {
     }
 
     @Test
+    void aPasswordThatWasEnteredBeforeTheFirstStartIsHiddenFromOtherUsers() throws IOException {
+        Path users = users("karaf = mine,_g_:admingroup\n");
+        Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-r--r--"));
+
+        AdminPassword.generate(users);
+
+        assertThat(Files.getPosixFilePermissions(users)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+    }
+
+    @Test
     void theFilesOfAKilledStartAreRemoved() throws IOException {
         Files.createFile(etc.resolve(".users.properties.lock"));
         Files.writeString(etc.resolve(".users.properties.new"), "karaf = gen");
