@@ -188,7 +188,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @param value the value
      * @param ttl the time to live; positive and at most {@link Delivery#MAX_DELAY}
      * @return the previous value, or {@code null} if the key was absent
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
     @Nullable
@@ -304,7 +303,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @return the new value
      * @throws ArithmeticException if the sum overflows or the value is not such a number; the entry is unchanged
      * @throws UnsupportedOperationException unless the value codec is {@link Codecs#longs}, {@code string}, or {@code json} for {@link Long}
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.9
      */
     long addAndGet(K key, long delta, Expiry expiry);
@@ -340,7 +338,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @param key the key
      * @param ttl the time to live; positive and at most {@link Delivery#MAX_DELAY}
      * @return {@code false} if the key is absent
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.9
      */
     boolean touch(K key, Duration ttl);
@@ -356,7 +353,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @param value the value
      * @param lease how long the entry lasts without a renewal, from one second to one hour
      * @return the handle; close it to remove the entry
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.9
      */
     HeldEntry<V> hold(K key, V value, Duration lease);
@@ -370,7 +366,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @param lease how long the entry lasts without a renewal, from one second to one hour
      * @param policy what happens after a loss
      * @return the handle; close it to remove the entry
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.10
      */
     HeldEntry<V> hold(K key, V value, Duration lease, LossPolicy policy);

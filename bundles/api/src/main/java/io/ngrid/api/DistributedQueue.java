@@ -268,7 +268,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      *
      * @param max the maximum number of elements to move
      * @return the number of elements moved
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      */
     long redrive(long max);
 
@@ -278,7 +277,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @param fromSequence the lowest sequence number to include, or 0 to start at the beginning
      * @param max the maximum number of results, 1 to 10,000
      * @return the descriptions in sequence order
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
     List<DeadLetter> deadLetters(long fromSequence, int max);
@@ -293,7 +291,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @throws InterruptedException if the thread is interrupted before the request is sent, or the request is known not
      *     to have been executed; an element that was leased regardless is redelivered no later than when its lease
      *     expires
-     * @throws NotExecutedException if the cluster's feature level does not support deliveries yet
      * @since 1.1
      */
     default Optional<Delivery<E>> receive(Duration wait, Duration lease) throws InterruptedException {
@@ -313,7 +310,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @param lease the lease duration, measured from the time of delivery; at most {@link Delivery#MAX_LEASE}
      * @return the deliveries in queue order; empty if no element became available
      * @throws InterruptedException see {@link #receive(Duration, Duration)}
-     * @throws NotExecutedException if the cluster's feature level does not support deliveries yet
      * @since 1.1
      */
     List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException;

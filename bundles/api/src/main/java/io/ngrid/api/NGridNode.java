@@ -3,6 +3,7 @@ package io.ngrid.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -30,6 +31,17 @@ public interface NGridNode extends AutoCloseable {
      * @return the cluster name
      */
     String cluster();
+
+    /**
+     * Returns the random ID that the cluster has received at its formation. A forced recovery or an offline restore assigns a new one. This
+     * method does not block, and needs no quorum.
+     *
+     * @return empty until this node has joined a cluster, and while it reads its files
+     * @since 1.12
+     */
+    default Optional<UUID> clusterId() {
+        return Optional.empty();
+    }
 
     /**
      * Returns the current state of this node.
@@ -370,7 +382,6 @@ public interface NGridNode extends AutoCloseable {
      * @return the result, which identifies the responsible part if the operation was not applied
      * @throws StaleDeliveryException if a delivery is no longer valid; no part was applied
      * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
-     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
     default AtomicResult atomically(AtomicPart... parts) {

@@ -29,6 +29,7 @@ class NodeTest extends Contract {
             assertThat(node.epoch()).isPositive().isEqualTo(peer.epoch());
         });
         assertThat(node.cluster()).isNotEmpty().isEqualTo(peer.cluster());
+        assertThat(node.clusterId()).isPresent().isEqualTo(peer.clusterId());
         assertThat(node.members())
                 .isSorted()
                 .contains(node.id(), peer.id())

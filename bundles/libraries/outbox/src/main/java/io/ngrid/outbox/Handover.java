@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,7 @@ final class Handover {
     private @Nullable DistributedMap<String, byte[]> batches;
     private volatile @Nullable Long identity;
     private long deletedVersion = UNKNOWN_VERSION;
+    private @Nullable ClusterRows ownRows;
 
     Handover(NGridNode node, OutboxTable table, PendingCreations creations) {
         this.node = node;
@@ -83,9 +85,24 @@ final class Handover {
         return known;
     }
 
+    /** Null until the relay has reached the cluster. */
+    @Nullable
+    ClusterRows knownRows() {
+        return ownRows;
+    }
+
+    private ClusterRows ownRows() {
+        UUID current = node.clusterId().orElse(null);
+        if (ownRows == null || !Objects.equals(ownRows.current(), current)) {
+            ownRows = ClusterRows.read(batches(), current);
+        }
+        return ownRows;
+    }
+
     /** Must follow each exception, because the map may have been deleted, or the database may have lost a deletion. */
     void reset() {
         batches = null;
+        ownRows = null;
         deletedVersion = UNKNOWN_VERSION;
     }
 
@@ -93,9 +110,10 @@ final class Handover {
     Result send(Selection selection) throws SQLException {
         long tableIdentity = identity();
         String key = Long.toString(tableIdentity);
+        Selection own = selection.within(ownRows());
         Versioned<byte[]> last = batches().getVersioned(key);
         List<Row> rows = table.deleteAndSelect(
-                SentBatch.decode(last.value()), last.version() == deletedVersion, selection, tableIdentity);
+                SentBatch.decode(last.value()), last.version() == deletedVersion, own, tableIdentity);
         if (rows == null) {
             identity = null;
             reset();

@@ -29,15 +29,17 @@ import javax.sql.DataSource;
  * connection.commit();
  * }</pre>
  *
- * <p>Every instance of an application starts its own outbox on the same table, and any of them can relay a row. Thread-safe.
+ * <p>Every instance of an application starts its own outbox on the same table, and any of those in one cluster can relay its rows. Thread-safe.
  *
  * @since 1.12
  */
 public final class Outbox implements AutoCloseable {
+    private final NGridNode node;
     private final PendingCreations creations;
     private final RelayThread relay;
 
     private Outbox(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
+        this.node = node;
         this.creations = new PendingCreations(node);
         this.relay = new RelayThread(node, new OutboxTable(dataSource), creations, ready);
     }
@@ -154,7 +156,7 @@ public final class Outbox implements AutoCloseable {
         creations.addIfUnconfirmed(offer.queue(), encoder);
         TraceHook hook = Tracing.hook();
         if (hook == null) {
-            OutboxTable.insert(connection, offer.queue(), offer.element(), offer.options());
+            insertRow(connection, offer, offer.options());
         } else {
             insertTraced(
                     connection,
@@ -173,10 +175,15 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    private static void insertTraced(Connection connection, AtomicPart.OfferWithOptions offer, TraceHook.Span span)
+    private void insertRow(Connection connection, AtomicPart.OfferWithOptions offer, OfferOptions options)
+            throws SQLException {
+        OutboxTable.insert(connection, node.clusterId().orElse(null), offer.queue(), offer.element(), options);
+    }
+
+    private void insertTraced(Connection connection, AtomicPart.OfferWithOptions offer, TraceHook.Span span)
             throws SQLException {
         try {
-            OutboxTable.insert(connection, offer.queue(), offer.element(), withHeaders(offer.options(), span));
+            insertRow(connection, offer, withHeaders(offer.options(), span));
         } catch (SQLException | RuntimeException e) {
             span.fail(e);
             throw e;

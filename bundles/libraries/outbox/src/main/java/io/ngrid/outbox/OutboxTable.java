@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
@@ -30,6 +31,7 @@ final class OutboxTable {
     private static final int INLINE_BYTES = MAX_BATCH_BYTES / Selection.MAX_ROWS;
 
     private static final int MAX_ERROR_LENGTH = 1_000;
+    private static final long ABSENT_MILLIS = 60_000;
 
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String QUERY_CANCELED = "57014";
@@ -40,9 +42,14 @@ final class OutboxTable {
      * The table's content at one time.
      *
      * @param oldestMillis when the oldest row was inserted; meaningless without rows
+     * @param absentCluster the ID of another cluster that has left a row in the table for a minute
      */
-    record Totals(long rows, long oldestMillis, long refused) {
-        static final Totals EMPTY = new Totals(0, 0, 0);
+    record Totals(
+            long rows,
+            long oldestMillis,
+            long refused,
+            @Nullable String absentCluster) {
+        static final Totals EMPTY = new Totals(0, 0, 0, null);
     }
 
     private final DataSource dataSource;
@@ -51,11 +58,13 @@ final class OutboxTable {
         this.dataSource = dataSource;
     }
 
-    static void insert(Connection connection, String destination, byte[] element, OfferOptions options)
+    static void insert(
+            Connection connection, @Nullable UUID cluster, String destination, byte[] element, OfferOptions options)
             throws SQLException {
         byte[] content = RowContent.encode(element, options);
         try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO ngrid_outbox (token, destination, key_hash, content, created_at) VALUES (?, ?, ?, ?, ?)")) {
+                "INSERT INTO ngrid_outbox (token, destination, key_hash, content, created_at, cluster_id)"
+                        + " VALUES (?, ?, ?, ?, ?, ?)")) {
             insert.setLong(1, ThreadLocalRandom.current().nextLong());
             insert.setString(2, destination);
             if (options.orderingKey().isPresent()) {
@@ -67,6 +76,7 @@ final class OutboxTable {
             }
             insert.setBytes(4, content);
             insert.setLong(5, System.currentTimeMillis());
+            insert.setString(6, Objects.toString(cluster, null));
             insert.executeUpdate();
         }
     }
@@ -106,13 +116,18 @@ final class OutboxTable {
         }
     }
 
-    Totals totals() throws SQLException {
+    /** @param own null while it is unknown which rows belong to other clusters */
+    Totals totals(@Nullable ClusterRows own) throws SQLException {
+        String isLeft = own == null
+                ? "1 = 0"
+                : "NOT " + own.condition() + " AND o.created_at < " + (System.currentTimeMillis() - ABSENT_MILLIS);
         try (RelayConnection connection = RelayConnection.open(dataSource);
                 ResultSet result = connection
                         .statement()
-                        .executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at) FROM ngrid_outbox")) {
+                        .executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at)," + " MIN(CASE WHEN " + isLeft
+                                + " THEN cluster_id END) FROM ngrid_outbox o")) {
             result.next();
-            return new Totals(result.getLong(1), result.getLong(2), result.getLong(3));
+            return new Totals(result.getLong(1), result.getLong(2), result.getLong(3), result.getString(4));
         }
     }
 

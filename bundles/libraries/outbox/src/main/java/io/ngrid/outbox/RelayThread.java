@@ -53,6 +53,7 @@ final class RelayThread {
     private long failingSinceNanos;
     private @Nullable Class<?> loggedType;
     private long totalsDueNanos = System.nanoTime();
+    private @Nullable String reportedCluster;
 
     RelayThread(NGridNode node, OutboxTable table, PendingCreations creations, BooleanSupplier ready) {
         this.ready = ready;
@@ -159,12 +160,23 @@ final class RelayThread {
     private void updateTotals() throws SQLException {
         long start = System.nanoTime();
         if (start - totalsDueNanos >= 0) {
-            totals = table.totals();
+            totals = table.totals(handover.knownRows());
+            reportAbsent(totals.absentCluster());
             var unused = handover.identity();
             totalsDueNanos = start + Math.max(MAX_POLL_NANOS, TOTALS_INTERVAL_FACTOR * (System.nanoTime() - start));
             if (totals.refused() > 0) {
                 relay.checkRetries();
             }
+        }
+    }
+
+    private void reportAbsent(@Nullable String cluster) {
+        if (cluster != null && !cluster.equals(reportedCluster)) {
+            reportedCluster = cluster;
+            LOG.warn(
+                    "the outbox table has rows that another cluster has not sent for a minute. If this cluster has replaced"
+                            + " that one, run: UPDATE ngrid_outbox SET cluster_id = NULL WHERE cluster_id = '{}'",
+                    Printable.value(cluster));
         }
     }
 

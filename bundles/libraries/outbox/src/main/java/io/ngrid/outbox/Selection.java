@@ -41,6 +41,10 @@ record Selection(String condition, String order, int limit) {
         return new Selection("(o.retry_at <= " + nowMillis + " OR o.retry_at > " + latest + ")", "o.retry_at", 1);
     }
 
+    Selection within(ClusterRows rows) {
+        return new Selection(condition + " AND " + rows.condition(), order, limit);
+    }
+
     /** @throws IllegalArgumentException if the text could end the literal, which no name of a queue or topic can */
     static String literal(String destination) {
         if (!PLAIN.matcher(destination).matches()) {

@@ -3,6 +3,7 @@
 CREATE TABLE IF NOT EXISTS ngrid_outbox (
   id          BIGINT AUTO_INCREMENT PRIMARY KEY,
   token       BIGINT NOT NULL,
+  cluster_id  VARCHAR(36) CHARACTER SET ascii,
   destination VARCHAR(255) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
   key_hash    BIGINT,
   content     MEDIUMBLOB NOT NULL,

@@ -8,12 +8,15 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeId;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.api.consumer.TraceHook;
 import io.ngrid.api.consumer.Tracing;
+import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testlog.LogCapture;
 import java.lang.reflect.Proxy;
@@ -73,6 +76,36 @@ class H2OutboxTest extends OutboxContract {
             cluster.start(2);
             awaitRows(0);
             assertThat(content(fresh)).containsExactly("a");
+            outbox.close();
+        }
+    }
+
+    @Test
+    void waitingRowsFollowTheClusterThroughARestore(@TempDir Path directory) throws Exception {
+        Path backup = directory.resolve("backup");
+        UUID formerId;
+        try (TestCluster cluster = new TestCluster(directory.resolve("lost"), 1, NGridNodes::start)) {
+            NGridNode lost = cluster.start(1);
+            DistributedQueue<String> orders = lost.queue("orders", Codecs.string());
+            orders.put("direct");
+            Outbox outbox = start(lost, database.pool);
+            offerAll(outbox, orders, List.of("sent"));
+            awaitRows(0);
+            outbox.close();
+            var unused = ((NodeView) lost).backup(backup, progress -> {});
+            offerAll(outbox, orders, List.of("waiting"));
+            formerId = lost.clusterId().orElseThrow();
+        }
+        assertThat(database.column("SELECT cluster_id FROM ngrid_outbox")).containsExactly(formerId.toString());
+        NGridBackups.restore(backup, new NodeId("node-1"), directory.resolve("new/node-1"), progress -> {});
+
+        try (TestCluster cluster = new TestCluster(directory.resolve("new"), 1, NGridNodes::start)) {
+            NGridNode restored = cluster.start(1);
+            Outbox outbox = start(restored, database.pool);
+
+            awaitRows(0);
+            assertThat(restored.clusterId().orElseThrow()).isNotEqualTo(formerId);
+            assertThat(content(restored.queue("orders", Codecs.string()))).containsExactly("direct", "sent", "waiting");
             outbox.close();
         }
     }

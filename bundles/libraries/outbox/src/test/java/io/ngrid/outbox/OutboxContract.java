@@ -476,6 +476,54 @@ abstract class OutboxContract {
     }
 
     @Test
+    void twoClustersOnOneTableEachGetOnlyTheirOwnRows() throws Exception {
+        try (TestNode other = TestNode.start()) {
+            DistributedQueue<String> otherJobs = other.queue("jobs", Codecs.string());
+            Outbox stopped = start(other.node(), database.pool);
+            stopped.close();
+            offerAll(stopped, otherJobs, List.of("waiting"));
+            Outbox first = start();
+            offerAll(first, jobs, List.of("first"));
+            await().until(() -> jobs.contains("first"));
+            assertThat(content(jobs)).containsExactly("first");
+            jobs.clear();
+
+            Outbox second = start(other.node(), database.pool);
+            for (String number : numbers(50)) {
+                database.commit(connection -> {
+                    first.offer(connection, jobs, number);
+                    second.offer(connection, otherJobs, number);
+                });
+                started.forEach(Outbox::wakeUp);
+            }
+            awaitRows(0);
+            second.close();
+            assertThat(content(jobs)).isEqualTo(numbers(50));
+            assertThat(otherJobs.poll()).isEqualTo("waiting");
+            assertThat(content(otherJobs)).isEqualTo(numbers(50));
+        }
+    }
+
+    @Test
+    void theRowsOfALostClusterWaitForTheStatementInTheLog() throws Exception {
+        try (TestNode lost = TestNode.start()) {
+            Outbox stopped = start(lost.node(), database.pool);
+            stopped.close();
+            offerAll(stopped, lost.queue("jobs", Codecs.string()), numbers(3));
+        }
+        database.execute("UPDATE ngrid_outbox SET created_at = created_at - 61000");
+        try (LogCapture log = LogCapture.start()) {
+            var unused = start();
+            await().until(() -> !log.linesWith("another cluster").isEmpty());
+            assertThat(status().rows()).isEqualTo(3);
+            assertThat(jobs).isEmpty();
+            database.execute(log.linesWith("another cluster").get(0).replaceFirst(".*run: ", ""));
+        }
+        awaitRows(0);
+        assertThat(content(jobs)).isEqualTo(numbers(3));
+    }
+
+    @Test
     void aNewTableWithTheSameIdsLosesNothing() throws Exception {
         Outbox first = start();
         offerAll(first, jobs, List.of("old"));

@@ -57,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -118,6 +119,11 @@ class NodeHandle implements NGridNode, GatewayHost {
     @Override
     public String cluster() {
         return parts.config.cluster();
+    }
+
+    @Override
+    public Optional<UUID> clusterId() {
+        return Optional.of(status().clusterId()).filter(id -> !id.isEmpty()).map(UUID::fromString);
     }
 
     @Override
