@@ -22,7 +22,6 @@ final class CommitOutcomes {
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final Duration RETRY = Duration.ofMillis(250);
-    private static final int RECORDED_ID_BYTES = 24;
 
     private final NGridProvider provider;
     private final Lifetime lifetime;
@@ -45,9 +44,6 @@ final class CommitOutcomes {
         if (transaction.getId().getProviderContext() == null
                 || !(transaction.getId().getProviderHint() instanceof Binary id)) {
             return failure instanceof ProviderTransactionRolledBackException ? failure : rolledBack(failure);
-        }
-        if (id.getLength() != RECORDED_ID_BYTES) {
-            return unknown("the cluster records commits only from feature level 11", failure);
         }
         String address = "ngrid.amqp.outcome:"
                 + HexFormat.of().formatHex(id.getArray(), id.getArrayOffset(), id.getArrayOffset() + id.getLength());

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param windows the earliest end of a deduplication window or an owner's lease in each queue, earliest first
  * @param leaseGrace the grace period of leases, locks and deduplication windows
  * @param timerGrace the grace period of delays and TTLs, which a planned transfer does not start
- * @param held total number of in-flight, delayed and dead-lettered elements [Q16]
  * @param ordered total number of elements with an ordering key, except dead letters
  * @param dedupKeys total number of deduplication keys
  * @param firstEffect the log time at which the first deadline or window takes effect. Every entry needs it, so it is stored
@@ -24,7 +23,6 @@ public record ExpiryIndex(
         OrderedMap<Deadline, Boolean> windows,
         Grace leaseGrace,
         Grace timerGrace,
-        long held,
         long ordered,
         long dedupKeys,
         QueueMemory memory,
@@ -87,7 +85,6 @@ public record ExpiryIndex(
             OrderedMap<Deadline, Boolean> windows,
             Grace leaseGrace,
             Grace timerGrace,
-            long held,
             long ordered,
             long dedupKeys,
             QueueMemory memory) {
@@ -96,7 +93,6 @@ public record ExpiryIndex(
                 windows,
                 leaseGrace,
                 timerGrace,
-                held,
                 ordered,
                 dedupKeys,
                 memory,
@@ -105,8 +101,7 @@ public record ExpiryIndex(
 
     /** An index without queues and maps. */
     public static ExpiryIndex of(Grace leaseGrace, Grace timerGrace) {
-        return new ExpiryIndex(
-                OrderedMap.empty(), OrderedMap.empty(), leaseGrace, timerGrace, 0, 0, 0, QueueMemory.NONE);
+        return new ExpiryIndex(OrderedMap.empty(), OrderedMap.empty(), leaseGrace, timerGrace, 0, 0, QueueMemory.NONE);
     }
 
     /**
@@ -117,7 +112,7 @@ public record ExpiryIndex(
     ExpiryIndex withGracePeriod(long before, long now, boolean planned) {
         Grace timers = planned ? timerGrace : timerGrace.restarted(before, now);
         return new ExpiryIndex(
-                deadlines, windows, leaseGrace.restarted(before, now), timers, held, ordered, dedupKeys, memory);
+                deadlines, windows, leaseGrace.restarted(before, now), timers, ordered, dedupKeys, memory);
     }
 
     /** The end of the grace period of leases, locks and deduplication windows. */
@@ -170,7 +165,7 @@ public record ExpiryIndex(
         }
         long oldDeadline = before == null ? DeliveryRecord.NO_DEADLINE : before.deadline();
         long newDeadline = after == null ? DeliveryRecord.NO_DEADLINE : after.deadline();
-        return changed(any.settings().name(), oldDeadline, newDeadline, heldIn(after) - heldIn(before))
+        return changed(any.settings().name(), oldDeadline, newDeadline)
                 .keysChanged(any.settings().name(), before, after)
                 .with(memory.changed(before, after));
     }
@@ -179,8 +174,7 @@ public record ExpiryIndex(
     private ExpiryIndex with(QueueMemory changed) {
         return changed == memory
                 ? this
-                : new ExpiryIndex(
-                        deadlines, windows, leaseGrace, timerGrace, held, ordered, dedupKeys, changed, firstEffect);
+                : new ExpiryIndex(deadlines, windows, leaseGrace, timerGrace, ordered, dedupKeys, changed, firstEffect);
     }
 
     /** Accounts for a change of a map. A null argument means that it was created or deleted. */
@@ -191,14 +185,13 @@ public record ExpiryIndex(
                 : changed(
                         MAP_PREFIX + any.settings().name(),
                         before == null ? DeliveryRecord.NO_DEADLINE : before.earliestDeadline(),
-                        after == null ? DeliveryRecord.NO_DEADLINE : after.earliestDeadline(),
-                        0);
+                        after == null ? DeliveryRecord.NO_DEADLINE : after.earliestDeadline());
     }
 
-    private ExpiryIndex changed(String name, long oldDeadline, long newDeadline, long heldDelta) {
-        return oldDeadline == newDeadline && heldDelta == 0
+    private ExpiryIndex changed(String name, long oldDeadline, long newDeadline) {
+        return oldDeadline == newDeadline
                 ? this
-                : with(moved(deadlines, name, oldDeadline, newDeadline), windows, heldDelta, 0, 0);
+                : with(moved(deadlines, name, oldDeadline, newDeadline), windows, 0, 0);
     }
 
     private ExpiryIndex keysChanged(String name, @Nullable QueueState before, @Nullable QueueState after) {
@@ -208,7 +201,7 @@ public record ExpiryIndex(
         long newWindow = after == null ? DeliveryRecord.NO_DEADLINE : windowEnd(after);
         return moreOrdered == 0 && moreKeys == 0 && oldWindow == newWindow
                 ? this
-                : with(deadlines, moved(windows, name, oldWindow, newWindow), 0, moreOrdered, moreKeys);
+                : with(deadlines, moved(windows, name, oldWindow, newWindow), moreOrdered, moreKeys);
     }
 
     private static long windowEnd(QueueState queue) {
@@ -219,7 +212,6 @@ public record ExpiryIndex(
     private ExpiryIndex with(
             OrderedMap<Deadline, Boolean> newDeadlines,
             OrderedMap<Deadline, Boolean> newWindows,
-            long moreHeld,
             long moreOrdered,
             long moreKeys) {
         return new ExpiryIndex(
@@ -227,7 +219,6 @@ public record ExpiryIndex(
                 newWindows,
                 leaseGrace,
                 timerGrace,
-                held + moreHeld,
                 ordered + moreOrdered,
                 dedupKeys + moreKeys,
                 memory,
@@ -244,10 +235,5 @@ public record ExpiryIndex(
         OrderedMap<Deadline, Boolean> rest =
                 from == DeliveryRecord.NO_DEADLINE ? index : index.remove(new Deadline(from, name));
         return to == DeliveryRecord.NO_DEADLINE ? rest : rest.put(new Deadline(to, name), true);
-    }
-
-    /** Blocked elements have a separate limit, because at this one receives are rejected and could not unblock them. */
-    private static long heldIn(@Nullable QueueState queue) {
-        return queue == null ? 0 : queue.origin() == null ? queue.held().timed() : queue.totalSize();
     }
 }

@@ -3,10 +3,8 @@ package io.ngrid.node.state;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Footprint;
-import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.ReplayLevels;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +13,6 @@ import org.jspecify.annotations.Nullable;
  * before it proposes. Not thread-safe.
  */
 public final class MemoryLimits {
-    /** Below {@link ReplayLevels#MEMORY_BUDGET}, a node may report no limit and need far more memory per element than this one. */
-    private static final long MAX_HELD = 2_000_000;
-
-    private static final long HELD_RESERVE = 100_000;
-
-    /** A queue with fewer held elements may use the reserve for receives. */
-    private static final long FEW_HELD = 10_000;
-
     private final MapBudget maps;
     private QueueBudget budget;
 
@@ -52,9 +42,8 @@ public final class MemoryLimits {
      */
     public @Nullable String rejection(GridState state, Action action, long growth, Consumer<QueueState> toEmpty) {
         boolean mapsFull = maps.isFull(state);
-        boolean tooManyHeld = state.expiry().held() >= MAX_HELD && state.level() < ReplayLevels.MEMORY_BUDGET;
         boolean ample = growth == 0 || budget.isAmple(state, growth);
-        if (!mapsFull && !tooManyHeld && ample) {
+        if (!mapsFull && ample) {
             return null;
         }
         Footprint footprint = FanOut.footprint(state, action);
@@ -64,12 +53,6 @@ public final class MemoryLimits {
                 && !ScheduleMap.isExempt(state, footprint)
                 && !expectsReplacedValue(state, action)) {
             return noRoom;
-        }
-        if (tooManyHeld && addsHeld(state, footprint)) {
-            return state.expiry().held() + " elements are in flight, delayed or dead letters, and the limit is "
-                    + MAX_HELD
-                    + " below feature level " + ReplayLevels.MEMORY_BUDGET
-                    + ". Acknowledge elements, or redrive or purge dead letters";
         }
         return ample ? null : budget.rejection(state, footprint, action, toEmpty);
     }
@@ -88,20 +71,5 @@ public final class MemoryLimits {
         return expected.version() > 0
                 && expected.version() <= state.appliedIndex()
                 && (current == null || current.version() != expected.version());
-    }
-
-    private static boolean addsHeld(GridState state, Footprint footprint) {
-        boolean reserveUsed = state.expiry().held() >= MAX_HELD + HELD_RESERVE;
-        return footprint.count(Kind.DELAY) + footprint.count(Kind.DEAD_LETTER)
-                        > footprint.acks().size()
-                || (reserveUsed && footprint.count(Kind.POLLED_DEAD_LETTER) > 0)
-                || footprint
-                        .uses()
-                        .exists(use -> use.kind() == Kind.LEASE && (reserveUsed || !holdsFew(state, use.queue())));
-    }
-
-    private static boolean holdsFew(GridState state, String name) {
-        QueueState queue = state.queue(name);
-        return queue == null || queue.held().timed() + state.counts(queue).dead() < FEW_HELD;
     }
 }

@@ -223,7 +223,6 @@ class DeliveryModelTest {
         assertThat(counts.acked()).isEqualTo(model.acked);
         assertThat(counts.polled()).isEqualTo(model.polled);
         assertThat(counts.dropped()).isEqualTo(model.cleared);
-        assertThat(grid.state.expiry().held()).isEqualTo(counts.inFlight() + counts.waiting() + counts.dead());
         assertThat(grid.state.queuesMemory().bytes())
                 .isEqualTo(grid.state
                         .queues()

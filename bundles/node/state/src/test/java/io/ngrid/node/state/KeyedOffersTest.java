@@ -193,7 +193,7 @@ class KeyedOffersTest {
         assertThat(queue().readyFrom(0, 10)).containsExactly(1L);
         assertThat(QueueInternals.earlyRuns(queue())).isEqualTo(1);
         assertThat(grid.state.nextDeadline()).as("no blocked element is due").isEqualTo(Long.MAX_VALUE);
-        assertThat(grid.state.expiry().held()).as("receives remain possible").isZero();
+        assertThat(queue().held().timed()).isZero();
 
         DeliveryRef stuck = receive();
         ScatteredSequences waiting = blockedBehind("stuck");

@@ -232,7 +232,6 @@ final class PreservedState {
                     "node-1 file"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
-            new Row("GridState.expiry", s -> s.expiry().held(), 9, 6),
             same("GridState.expiry", s -> s.expiry().ordered(), 7),
             same("GridState.expiry", s -> s.expiry().dedupKeys(), 3),
             new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),

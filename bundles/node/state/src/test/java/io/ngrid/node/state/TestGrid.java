@@ -103,7 +103,6 @@ public final class TestGrid {
                         real.windows(),
                         real.leaseGrace(),
                         real.timerGrace(),
-                        real.held(),
                         ordered,
                         dedupKeys,
                         real.memory()),

@@ -33,11 +33,7 @@ import io.ngrid.node.loop.leader.ActionTable.Limit;
 import io.ngrid.node.loop.leader.ActionTable.Row;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
-import io.ngrid.node.state.ChangedNames;
-import io.ngrid.node.state.ExpiryIndex;
-import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
-import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
@@ -45,7 +41,6 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -126,26 +121,6 @@ class ActionLimitsTest {
         assertThat(cluster.rejects(large, Sent.RESENT)).isFalse();
     }
 
-    @Test
-    void queueWithManyHeldElementsCannotUseTheReserveForReceives() {
-        Cluster cluster = new Cluster().bound(20_000, 20_000);
-        cluster.run(new QueueAction.OfferDelayed("q", Collections.nCopies(10_000, new byte[1]), MINUTE));
-        assertThat(cluster.holding(2_000_000).rejects(new DeliveryAction.Receive("q", 1, MINUTE), Sent.FIRST))
-                .isTrue();
-    }
-
-    @Test
-    void lastElementBelowEachHeldLimitIsAccepted() {
-        assertThat(new Cluster()
-                        .holding(1_999_999)
-                        .rejects(new QueueAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
-                .isFalse();
-        assertThat(new Cluster()
-                        .holding(2_099_999)
-                        .rejects(new DeliveryAction.AddDeadLetters("q", BODY, "why"), Sent.FIRST))
-                .isFalse();
-    }
-
     /** Queue {@code q} has a dead letter, an element in flight and a ready one, and {@code other} a ready and a delayed one. Map {@code m} has key {@code a} and counter {@code n}, and lock {@code held} token 1.
      * Topic {@code t} has the subscription {@code q}, and topic {@code volatile} a temporary one.
      */
@@ -191,8 +166,6 @@ class ActionLimitsTest {
                 case RECEIVE_SHARE -> taking(97);
                 case MEMORY_RESERVE -> taking(200);
                 case MAP_MEMORY -> run(ActionTable.put('z', (int) LeaderScript.MAPS_MAX));
-                case HELD -> holding(2_000_000);
-                case HELD_RESERVE -> holding(2_100_000);
                 case CAPACITY -> bound(2, 100);
                 case CAPACITY_BYTES -> bound(100, 2);
             };
@@ -231,43 +204,6 @@ class ActionLimitsTest {
                             FullPolicy.REJECT,
                             DeliverySettings.UNSET.withCapacityBytes(bytes).withTopic("t")),
                     true));
-        }
-
-        /** Sets only the counter, because two million real elements for each cell of the table would take minutes. */
-        Cluster holding(long held) {
-            GridState real = script.state();
-            ExpiryIndex none = ExpiryIndex.EMPTY;
-            ExpiryIndex expiries = new ExpiryIndex(
-                    real.expiry().deadlines(),
-                    none.windows(),
-                    none.leaseGrace(),
-                    none.timerGrace(),
-                    held,
-                    0,
-                    0,
-                    real.queuesMemory());
-            script.requests.applied(
-                    new GridState(
-                            real.appliedIndex(),
-                            real.appliedEpoch(),
-                            real.time(),
-                            Objects.requireNonNull(real.configuration()).atLevel(ReplayLevels.MEMORY_BUDGET - 1),
-                            real.formation(),
-                            real.queues(),
-                            real.maps(),
-                            real.sessions(),
-                            real.ended(),
-                            real.tombstones(),
-                            real.declarations(),
-                            real.used(),
-                            expiries,
-                            real.producers(),
-                            real.locks(),
-                            real.hash()),
-                    List.of(),
-                    new ChangedNames(),
-                    script.now);
-            return this;
         }
 
         boolean rejects(Action action, Sent sent) {

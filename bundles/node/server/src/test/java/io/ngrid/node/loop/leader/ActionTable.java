@@ -5,8 +5,6 @@ import static io.ngrid.node.loop.leader.ActionTable.Limit.CAPACITY_BYTES;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK_RESERVE;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK_SHARE;
-import static io.ngrid.node.loop.leader.ActionTable.Limit.HELD;
-import static io.ngrid.node.loop.leader.ActionTable.Limit.HELD_RESERVE;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.MAP_MEMORY;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.MEMORY_RESERVE;
 import static io.ngrid.node.loop.leader.ActionTable.Limit.OFFER_SHARE;
@@ -71,9 +69,6 @@ final class ActionTable {
         RECEIVE_SHARE(MEMORY_RESERVE),
         OFFER_SHARE(RECEIVE_SHARE),
         MAP_MEMORY(null),
-        /** The limits on held elements apply below feature level 10. */
-        HELD_RESERVE(null),
-        HELD(HELD_RESERVE),
         CAPACITY(null),
         CAPACITY_BYTES(null);
 
@@ -146,7 +141,7 @@ final class ActionTable {
             row("delete-queue", 1, new CatalogAction.DeleteQueue("q", "q.dlq", true)),
             row("delete-map", 1, new CatalogAction.DeleteMap("m", true)),
             row("offer", 0, OFFER, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
-            row("offer-delayed", 4, DELAYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
+            row("offer-delayed", 4, DELAYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row("poll", 0, new QueueAction.Poll("q", 2)),
             row(
                     "move",
@@ -167,7 +162,7 @@ final class ActionTable {
             row("remove", 0, new MapAction.Remove("m", key('a'), null)),
             row("remove-if-version", 0, new MapAction.Remove("m", key('a'), 7L)),
             row("clear-map", 0, new MapAction.ClearMap("m")),
-            row("receive", 4, new DeliveryAction.Receive("q", 2, MINUTE), RECEIVE_SHARE, HELD_RESERVE),
+            row("receive", 4, new DeliveryAction.Receive("q", 2, MINUTE), RECEIVE_SHARE),
             row("receive-dead-letter", 4, new DeliveryAction.Receive("q.dlq", 2, MINUTE)),
             row("ack", 4, ACK),
             row("nack", 4, new DeliveryAction.Nack(IN_FLIGHT, MINUTE, true, "why")),
@@ -178,13 +173,12 @@ final class ActionTable {
                     4,
                     new DeliveryAction.AddDeadLetters("q", BODY, "why"),
                     DISK_RESERVE,
-                    MEMORY_RESERVE,
-                    HELD_RESERVE),
+                    MEMORY_RESERVE),
             // Memory stops a redrive only while redriven elements are ready; see QueuesMemoryTest.
             row("redrive", 4, new DeliveryAction.Redrive("q", 2), CAPACITY, CAPACITY_BYTES),
             row("redrive-page", 6, new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE), CAPACITY, CAPACITY_BYTES),
             row("atomic-offer", 4, atomically(OFFER), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
-            row("atomic-delayed", 4, atomically(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
+            row("atomic-delayed", 4, atomically(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row("atomic-ack", 4, atomically(ACK)),
             row("atomic-ack-and-delayed", 4, atomically(ACK, DELAYED), DISK_SHARE, OFFER_SHARE),
             row(
@@ -200,23 +194,22 @@ final class ActionTable {
                     OFFER_SHARE,
                     CAPACITY,
                     CAPACITY_BYTES),
-            row("offer-to-other-queue", 4, new QueueAction.OfferDelayed("other", BODY, MINUTE), DISK, HELD),
-            row("receive-from-other-queue", 4, new DeliveryAction.Receive("other", 2, MINUTE), HELD_RESERVE),
+            row("offer-to-other-queue", 4, new QueueAction.OfferDelayed("other", BODY, MINUTE), DISK),
+            row("receive-from-other-queue", 4, new DeliveryAction.Receive("other", 2, MINUTE)),
             row("atomic-put", 4, atomically(put('b', 1)), DISK, MAP_MEMORY),
             row("atomic-shrink-one-key-twice", 4, atomically(put('a', 0), put('a', 0), put('b', 1)), DISK, MAP_MEMORY),
             row("idempotent-offer", 4, once(OFFER), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
-            row("idempotent-delayed", 4, once(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
+            row("idempotent-delayed", 4, once(DELAYED), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row("idempotent-atomic-put", 4, once(atomically(put('b', 1))), DISK, MAP_MEMORY),
             row("idempotent-duplicate", 4, new CompositeAction.Idempotent("known", 1, DELAYED), DISK),
             row("restore-element", 6, restore(0, null), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
-            row("restore-delayed", 6, restore(MINUTE, null), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
+            row("restore-delayed", 6, restore(MINUTE, null), DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row(
                     "restore-dead-letter",
                     6,
                     restore(0, new SavedElement.DeadLetter("why", 2, MINUTE)),
                     DISK_SHARE,
-                    OFFER_SHARE,
-                    HELD),
+                    OFFER_SHARE),
             row(
                     "restore-entry",
                     6,
@@ -257,7 +250,7 @@ final class ActionTable {
                     CAPACITY,
                     CAPACITY_BYTES),
             row("offer-keyed", 8, KEYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
-            row("offer-keyed-delayed", 8, KEYED_DELAYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES, HELD),
+            row("offer-keyed-delayed", 8, KEYED_DELAYED, DISK_SHARE, OFFER_SHARE, CAPACITY, CAPACITY_BYTES),
             row("offer-duplicate", 8, new QueueAction.OfferWith("q", BODY.get(0), REMEMBERED, 0), DISK),
             row("cancel-element", 8, new ElementAction.Cancel("q", 3)),
             row(
@@ -275,8 +268,7 @@ final class ActionTable {
                     14,
                     restore(0, new SavedElement.DeadLetter("why", 2, MINUTE, "at")),
                     DISK_SHARE,
-                    OFFER_SHARE,
-                    HELD),
+                    OFFER_SHARE),
             row("return-rest", 15, new ElementAction.ReturnRest("q", 1, List.of(1L))),
             row("return-polled", 14, new ElementAction.ReturnPolled("q")),
             row("return-damaged", 13, new ElementAction.ReturnDamaged("q", List.of(1L))),
@@ -295,8 +287,7 @@ final class ActionTable {
                     DISK_SHARE,
                     OFFER_SHARE,
                     CAPACITY,
-                    CAPACITY_BYTES,
-                    HELD),
+                    CAPACITY_BYTES),
             row("atomic-ack-and-keyed-delayed", 8, atomically(ACK, KEYED_DELAYED), DISK_SHARE, OFFER_SHARE),
             row("atomic-put-with-expiry", 8, atomically(PUT_EXPIRING), DISK, MAP_MEMORY),
             row("atomic-holding-and-ack", 8, atomically(HOLDING, ACK)),
@@ -331,12 +322,7 @@ final class ActionTable {
                             NEW_QUEUE.with(DeliverySettings.UNSET.withTopic("t")),
                             new Provenance(Provenance.Kind.SHARED, "ann"))),
             row("delete-subscription", 11, new CatalogAction.DeleteSubscription("sub", 22)),
-            row(
-                    "receive-for-client",
-                    11,
-                    new DeliveryAction.Receive("q", 2, MINUTE, true),
-                    RECEIVE_SHARE,
-                    HELD_RESERVE),
+            row("receive-for-client", 11, new DeliveryAction.Receive("q", 2, MINUTE, true), RECEIVE_SHARE),
             row("abandon", 11, new DeliveryAction.Abandon(IN_FLIGHT, DeliveryAction.Abandon.Cause.LOST, MINUTE)),
             row("record-mark", 11, new CompositeAction.RecordMark(MARK)),
             row("ack-with-mark", 11, atomically(ACK, new CompositeAction.RecordMark(MARK))),
@@ -347,8 +333,7 @@ final class ActionTable {
                     11,
                     new DeliveryAction.SendDeadLetter("q", Slice.of(BODY.get(0))),
                     DISK_SHARE,
-                    OFFER_SHARE,
-                    HELD),
+                    OFFER_SHARE),
             row(
                     "define-with-policy",
                     11,
@@ -376,8 +361,7 @@ final class ActionTable {
                     DISK_SHARE,
                     OFFER_SHARE,
                     CAPACITY,
-                    CAPACITY_BYTES,
-                    HELD),
+                    CAPACITY_BYTES),
             row(
                     "publish-keyed",
                     8,
@@ -431,17 +415,8 @@ final class ActionTable {
                     OFFER_SHARE,
                     CAPACITY,
                     CAPACITY_BYTES),
-            row(
-                    "receive-chosen",
-                    10,
-                    new DeliveryAction.ReceiveChosen("q", List.of(3L, 304L), MINUTE),
-                    RECEIVE_SHARE,
-                    HELD_RESERVE),
-            row(
-                    "receive-following",
-                    10,
-                    new DeliveryAction.ReceiveFollowing("q", List.of(IN_FLIGHT), 2, MINUTE),
-                    HELD_RESERVE),
+            row("receive-chosen", 10, new DeliveryAction.ReceiveChosen("q", List.of(3L, 304L), MINUTE), RECEIVE_SHARE),
+            row("receive-following", 10, new DeliveryAction.ReceiveFollowing("q", List.of(IN_FLIGHT), 2, MINUTE)),
             row("bulk-delete", 10, bulk(Change.DELETE, "", List.of())),
             row("bulk-move", 10, bulk(Change.MOVE, "other", BODY), DISK),
             row("add-to-new-counter", 12, add('b'), DISK, MAP_MEMORY),
