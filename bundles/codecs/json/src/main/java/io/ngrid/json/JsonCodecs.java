@@ -17,7 +17,7 @@ public final class JsonCodecs {
      *
      * <p>Records, beans, {@code java.time} and {@code Optional} are supported, and Jackson's annotations are honoured.
      * Unknown properties are skipped. An object that would not be decoded with the same state fails to encode, with the
-     * name of the field; fields that are excluded on purpose, and private ones without a getter, may differ. Stored
+     * name of the field; only fields that are excluded on purpose may differ. Stored
      * data never causes a class to be loaded, so class names as type IDs and values of type {@code Class} are rejected.
      *
      * <p>{@link Codec#forKeys} sorts properties and map entries, omits {@code null} properties, and rejects keys that

@@ -185,7 +185,7 @@ public interface QueueMXBean {
             + " room. Returns the number moved.")
     long redrive(@Description("Maximum number of dead letters.") long max);
 
-    @Description("WARNING: loses data. Removes all elements.")
+    @Description("WARNING: loses data. Removes all elements, except the dead letters.")
     void purge();
 
     @Description(

@@ -192,8 +192,7 @@ public final class NodeSettings {
                             .within("`0` to `3650d`")
                             .described("Longest [cluster outage](../operate/restart.md#downtime-and-clocks) that counts"
                                     + " towards delays and TTLs. A longer one is not counted at all. The new leader's"
-                                    + " value applies. Empty: `30d`, except in clusters from [early"
-                                    + " builds](../operate/upgrade-older.md#data-of-old-releases).")),
+                                    + " value applies. Empty: `30d`.")),
             new Section<>(
                     "Scheduled backups",
                     BACKUP_CRON
