@@ -451,6 +451,20 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <!-- Only orders the build: ManualTutorialsIT and PaxExamIT build copies offline. -->
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>template</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <!-- These only order the build: FrameworksIT runs them. -->
         <dependency>
           <groupId>com.example</groupId>
@@ -544,6 +558,20 @@
         <dependency>
           <groupId>com.example</groupId>
           <artifactId>plain-osgi</artifactId>
+          <version>1.0.0</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- Only orders the build: ManualTutorialsIT and PaxExamIT build copies offline. -->
+        <dependency>
+          <groupId>com.example</groupId>
+          <artifactId>template</artifactId>
           <version>1.0.0</version>
           <type>pom</type>
           <scope>test</scope>

@@ -14,6 +14,11 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
+    <ngrid.version>1.12.0</ngrid.version>
+    <karaf.version>4.4.10</karaf.version>
+    <pax.exam.version>4.14.0</pax.exam.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <hamcrest.version>2.2</hamcrest.version>
     <!-- The Maven repository that the build of NGrid produces. In a copy, set it with -Dngrid.repository. -->
     <ngrid.repository>${project.basedir}/../../../features/target/repository</ngrid.repository>
   </properties>
@@ -31,7 +36,7 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-bom</artifactId>
-        <version>1.12.0</version>
+        <version>${ngrid.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -78,6 +83,88 @@
       <version>2.0.20</version>
       <scope>test</scope>
     </dependency>
+
+    <!-- For the test in Karaf. Pax Exam runs on JUnit 4. -->
+    <dependency>
+      <groupId>org.junit.vintage</groupId>
+      <artifactId>junit-vintage-engine</artifactId>
+      <version>6.1.3</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ops4j.pax.exam</groupId>
+      <artifactId>pax-exam-junit4</artifactId>
+      <version>${pax.exam.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ops4j.pax.exam</groupId>
+      <artifactId>pax-exam-container-karaf</artifactId>
+      <version>${pax.exam.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.core</artifactId>
+      <version>8.0.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.inject</groupId>
+      <artifactId>jakarta.inject-api</artifactId>
+      <version>1.0.5</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hamcrest</groupId>
+      <artifactId>hamcrest</artifactId>
+      <version>${hamcrest.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Pax Exam installs these in Karaf. -->
+    <dependency>
+      <groupId>org.ops4j.pax.exam</groupId>
+      <artifactId>pax-exam-features</artifactId>
+      <version>${pax.exam.version}</version>
+      <type>xml</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ops4j.pax.exam</groupId>
+      <artifactId>pax-exam-extender-service</artifactId>
+      <version>${pax.exam.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ops4j.pax.exam</groupId>
+      <artifactId>pax-exam-inject</artifactId>
+      <version>${pax.exam.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ops4j.pax.exam</groupId>
+      <artifactId>pax-exam-invoker-junit</artifactId>
+      <version>${pax.exam.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.servicemix.bundles</groupId>
+      <artifactId>org.apache.servicemix.bundles.junit</artifactId>
+      <version>4.13.2_1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.servicemix.bundles</groupId>
+      <artifactId>org.apache.servicemix.bundles.hamcrest</artifactId>
+      <version>1.3_1</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -111,6 +198,10 @@
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-maven-plugin</artifactId>
         <version>7.5.0</version>
+        <configuration>
+          <!-- Other bundles need the element's class to use the queue. The test in Karaf is one of them. -->
+          <bnd>Export-Package: com.example.orders</bnd>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -155,7 +246,7 @@
         <!-- The KAR holds the feature and its files, so that Karaf needs no Maven repository. -->
         <groupId>org.apache.karaf.tooling</groupId>
         <artifactId>karaf-maven-plugin</artifactId>
-        <version>4.4.10</version>
+        <version>${karaf.version}</version>
         <executions>
           <execution>
             <goals>
@@ -170,4 +261,89 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Runs the tests named *IT in Karaf: mvn verify -Pkaraf -Dkaraf.jdk=DIRECTORY -->
+      <id>karaf</id>
+      <properties>
+        <karaf.jdk>${java.home}</karaf.jdk>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Collects Karaf and all its bundles, so that Karaf needs neither the network nor your Maven settings. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.11.0</version>
+            <executions>
+              <execution>
+                <id>libraries</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <useRepositoryLayout>true</useRepositoryLayout>
+                  <outputDirectory>${project.build.directory}/exam/repository</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>archives</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.apache.karaf</groupId>
+                      <artifactId>apache-karaf</artifactId>
+                      <version>${karaf.version}</version>
+                      <type>tar.gz</type>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.ngrid</groupId>
+                      <artifactId>ngrid-features</artifactId>
+                      <version>${ngrid.version}</version>
+                      <type>kar</type>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/exam</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <version>3.7.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <!-- Pax Exam starts Karaf with the JDK of the test. -->
+              <jvm>${karaf.jdk}/bin/java</jvm>
+              <!-- Pax Exam passes the standard input to Karaf, so Maven needs another channel to the test. -->
+              <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
+              <redirectTestOutputToFile>true</redirectTestOutputToFile>
+              <systemPropertyVariables>
+                <karaf.version>${karaf.version}</karaf.version>
+                <ngrid.version>${ngrid.version}</ngrid.version>
+                <awaitility.version>${awaitility.version}</awaitility.version>
+                <hamcrest.version>${hamcrest.version}</hamcrest.version>
+                <feature>${project.artifactId}</feature>
+                <kar>${project.build.finalName}-karaf.kar</kar>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -98,6 +98,10 @@
                     <root>${project.basedir}/../../examples/template/src</root>
                     <root>${project.basedir}/../../examples/exactly-once/src</root>
                   </compileSourceRoots>
+                  <testExcludes>
+                    <!-- These need Pax Exam. -->
+                    <testExclude>**/com/example/karaf/**</testExclude>
+                  </testExcludes>
                 </configuration>
               </execution>
               <execution>

@@ -23,9 +23,11 @@ import java.util.stream.Stream;
 record TutorialBlock(String introduction, String type, String text) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)(.*?)^```([^\n]*)\n(.*?)^```$");
 
+    /** The tutorials, and the other pages in their format. */
     static List<Path> pages() throws IOException {
         try (Stream<Path> pages = Files.list(Path.of("../../docs/tutorials"))) {
-            return pages.sorted().toList();
+            return Stream.concat(pages.sorted(), Stream.of(Path.of("../../docs/java/pax-exam.md")))
+                    .toList();
         }
     }
 
