@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.ops4j.pax.exam.CoreOptions.mavenBundle;
 import static org.ops4j.pax.exam.CoreOptions.vmOptions;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.configureConsole;
+import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFileExtend;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFilePut;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.features;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.karafDistributionConfiguration;
@@ -47,8 +48,10 @@ final class TestKaraf {
             features(url("feature/feature.xml"), System.getProperty("feature")),
             mavenBundle("org.awaitility", "awaitility", System.getProperty("awaitility.version")),
             mavenBundle("org.hamcrest", "hamcrest", System.getProperty("hamcrest.version")),
-            editConfigurationFilePut(
-                    MAVEN, "org.ops4j.pax.url.mvn.repositories", url("exam/repository") + "@id=exam@snapshots"),
+            // A mirror in Maven's settings would replace any other kind of repository.
+            editConfigurationFileExtend(
+                    MAVEN, "org.ops4j.pax.url.mvn.defaultRepositories", url("exam/repository") + "@id=exam@snapshots"),
+            editConfigurationFilePut(MAVEN, "org.ops4j.pax.url.mvn.repositories", ""),
             editConfigurationFilePut(MAVEN, "org.ops4j.pax.url.mvn.localRepository", "${karaf.data}/maven"),
             // Other Karafs may use the default ports. Pax Exam chooses those of JMX.
             editConfigurationFilePut("etc/io.ngrid.node.cfg", "port", "0"),
@@ -62,6 +65,10 @@ final class TestKaraf {
             vmOptions(
                     "-Xbootclasspath/a:" + target("test-classes"), // for the launcher
                     // Pax Exam does not use bin/karaf, which has options like these.
+                    "--patch-module=java.base=lib/endorsed/org.apache.karaf.specs.locator-" + version + ".jar",
+                    "--patch-module=java.xml=lib/endorsed/org.apache.karaf.specs.java.xml-" + version + ".jar",
+                    "--add-reads=java.xml=java.logging",
+                    "--add-exports=java.base/org.apache.karaf.specs.locator=java.xml,ALL-UNNAMED",
                     "--add-opens=java.base/java.lang=ALL-UNNAMED",
                     "--add-opens=java.base/java.net=ALL-UNNAMED",
                     "--add-opens=java.base/java.security=ALL-UNNAMED",

@@ -112,7 +112,10 @@ class PaxExamIT {
                     .singleElement()
                     .satisfies(file -> assertThat(file.resolveSibling("ngrid")).isNotEmptyDirectory());
         }
-        assertThat(home.resolve("target/exam/karaf.log")).isNotEmptyFile();
+        assertThat(home.resolve("target/exam/karaf.log"))
+                .content()
+                .contains("io.ngrid")
+                .doesNotContain("| ERROR |");
         await().atMost(Timeouts.HANG).untilAsserted(() -> Cleanup.assertNoProcess(home));
     }
 
