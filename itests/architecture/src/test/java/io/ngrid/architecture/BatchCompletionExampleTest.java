@@ -253,6 +253,20 @@ class BatchCompletionExampleTest {
         }
 
         @Test
+        void aFullQueueOfJobsOnlyDelaysTheBatch() {
+            grid.queue(QueueSettings.of("jobs", "json").withCapacity(1_000), JsonCodecs.of(Recipe.Job.class));
+            recipe.start("a", 1_001);
+            grid.runUntilIdle(recipe.batches, recipe.split);
+            assertThat(recipe.jobs.size()).isEqualTo(1_000);
+
+            grid.runUntilEmpty(recipe.jobs, ConsumerSettings.DEFAULT.withAutoPrefetch(), recipe.work);
+            runAll();
+
+            recipe.assertEnded("a");
+            assertThat(succeeded).hasSize(1_001);
+        }
+
+        @Test
         void aRepeatedStartHasNoEffectBeforeOrAfterTheEnd() {
             assertThat(recipe.start("a", 2).isDone()).isTrue();
             assertThat(recipe.start("a", 2).status()).isEqualTo(AtomicResult.Status.DUPLICATE);
@@ -500,11 +514,12 @@ class BatchCompletionExampleTest {
             Map<String, Integer> sizes = new ConcurrentHashMap<>();
             for (int number = 0; number < ids.length; number++) {
                 broken.add(ids[number] + "/7");
-                sizes.put(ids[number], 300 * number);
-                recipe.start(ids[number], 300 * number);
+                int size = number == 7 ? 1_100 : 20 * number;
+                sizes.put(ids[number], size);
+                recipe.start(ids[number], size);
             }
 
-            eventually().until(() -> succeeded.size() > 500);
+            eventually().until(() -> succeeded.size() > 100);
             cluster.stop(3);
             eventually().until(() -> {
                 for (String id : List.copyOf(recipe.ended)) {
