@@ -48,7 +48,8 @@
  * @typedef {{name: string, source: string, codec: string, paused: boolean, ready: number, delayed: number,
  *   inFlight: number, dead: number, capacity: number, offeredPerSecond: number, takenPerSecond: number,
  *   oldestMillis: number, consumers: number, handlingP99Micros: number, topic: string, filter: string,
- *   dropped: number, remainingMillis: number, blocked: number, displayName: string, limitedBy: string}} Queue
+ *   dropped: number, remainingMillis: number, blocked: number, displayName: string, limitedBy: string,
+ *   limit: string}} Queue
  */
 
 /**
@@ -127,7 +128,7 @@
 /**
  * @typedef {object} View
  * @property {(overview: Overview, stale: boolean) => import("./dom.js").Child} render
- * @property {() => Promise<unknown>} [poll] reads what the node answers from memory; called at every refresh
+ * @property {() => Promise<unknown>} [poll] reads the figures and settings; called at every refresh
  * @property {(again: boolean) => void} [read] reads what needs a quorum; called when the address changes, and with
  *   `again` after a change or an outage
  * @property {() => void} [dispose]

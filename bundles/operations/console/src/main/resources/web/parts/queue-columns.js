@@ -47,13 +47,13 @@ const LIMITS = {
 export const queueBadges = (queue) => [
   isTemporary(queue) && badge("info", "Temporary"),
   queue.paused && badge("warn", "Paused"),
-  queue.limitedBy !== "" && badge("info", LIMITS[queue.limitedBy] ?? "Limited"),
+  queue.limitedBy !== "" && badge("info", `${LIMITS[queue.limitedBy] ?? "Limited"} ${queue.limit}`.trim()),
   unconsumed(queue) && badge(queue.ready > 0 ? "warn" : "neutral", "No consumer"),
 ];
 
 /**
  * @param {string} title
- * @param {Exclude<keyof Queue, "name" | "displayName" | "source" | "codec" | "paused" | "limitedBy" | "topic" | "filter">} id
+ * @param {Exclude<keyof Queue, "name" | "displayName" | "source" | "codec" | "paused" | "limitedBy" | "limit" | "topic" | "filter">} id
  * @param {string} kind
  * @param {(value: number, queue: Queue) => Child} show
  * @returns {SortableColumn<Queue>}

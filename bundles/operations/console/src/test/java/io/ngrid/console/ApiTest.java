@@ -174,6 +174,8 @@ class ApiTest {
 
         assertThat(queue.poll()).isNotNull();
         awaitLimitedBy("delivery.rate");
+        assertThat(console.get("queue", "queue=quota").ok().at("/queue/limit").asText())
+                .isEqualTo("1/1d");
         console.node.deleteQueue("quota", true);
     }
 

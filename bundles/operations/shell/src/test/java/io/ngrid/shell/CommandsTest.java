@@ -115,7 +115,7 @@ class CommandsTest {
                     if (name.equals("queues")) {
                         return List.of(new QueueSummary(
                                 ORDERS, "", "string", paused, size, 1, 2, dead, 10, 0, 0, 0, 4, 0, "", "", 0, -1, 0,
-                                ORDERS, limitedBy));
+                                ORDERS, limitedBy, ""));
                     }
                     calls.add((actor == null ? "" : ((Actor) actor[0]).user() + " ") + name + Arrays.toString(args));
                     if (results.get(name) instanceof RuntimeException failure) {
@@ -756,6 +756,7 @@ class CommandsTest {
                 -1,
                 0,
                 "orders.eu",
+                "",
                 "");
         results.put("summary", new TopicSummary(ORDERS, "string", 13, 0, List.of(full), List.of("orders.eu"), 0));
         results.put("settings", Map.of("codec", "string"));

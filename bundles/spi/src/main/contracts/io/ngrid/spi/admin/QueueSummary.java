@@ -15,6 +15,7 @@ package io.ngrid.spi.admin;
  * @param blocked the part of {@code delayed} that waits for an earlier element with its ordering key
  * @param displayName see {@link io.ngrid.spi.view.NodeStatus.QueueView#displayName}
  * @param limitedBy the key of the setting that holds ready elements back, {@code release} for the holds of keys, or an empty string
+ * @param limit the value of that setting, or an empty string
  */
 public record QueueSummary(
         String name,
@@ -37,7 +38,8 @@ public record QueueSummary(
         long remainingMillis,
         long blocked,
         String displayName,
-        String limitedBy) {
+        String limitedBy,
+        String limit) {
     /** The number of ready, delayed and in-flight elements. */
     public long size() {
         return ready + delayed + inFlight;

@@ -339,7 +339,9 @@ abstract class ConsolePageCases {
                 cluster.leader(),
                 "ngrid:queue-set --setting 'delivery.rate=1/1d' " + queue + "; ngrid:queue-poll " + queue);
 
-        page.shows("h1", "Rate limit");
+        page.shows("h1", "Rate limit 1/1d");
+        page.click("Queues");
+        page.shows("table", "Rate limit 1/1d");
         api().post("queue/delete", "queue", queue, "force", "true");
     }
 

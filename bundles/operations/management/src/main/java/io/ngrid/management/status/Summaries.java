@@ -286,6 +286,7 @@ public final class Summaries {
             Map<String, String> limits) {
         HeaderFilter filter = Objects.requireNonNullElse(queue.settings().filter(), HeaderFilter.ALL);
         NodeStatus.DeliveryView deliveries = queue.deliveries();
+        String limitedBy = limits.getOrDefault(queue.name(), "");
         return new QueueSummary(
                 queue.name(),
                 source,
@@ -310,7 +311,8 @@ public final class Summaries {
                 remainingMillis,
                 deliveries.blocked(),
                 queue.displayName(),
-                limits.getOrDefault(queue.name(), ""));
+                limitedBy,
+                queue.settings().options().getOrDefault(limitedBy, ""));
     }
 
     public static List<MapSummary> maps(NodeStatus status, List<MapSettings> settings) {

@@ -63,7 +63,7 @@ class QueueHistoryTest {
                 .mapToObj(age -> IntStream.range(0, 1_000)
                         .mapToObj(i -> new QueueSummary(
                                 "q" + i, "", "string", false, 5, 0, 0, 0, -1, 0, 0, age, 0, 0, "", "", 0, -1, 0,
-                                "q" + i, ""))
+                                "q" + i, "", ""))
                         .toList())
                 .toList();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -76,6 +76,6 @@ class QueueHistoryTest {
 
     private static QueueSummary queue(String name, String source, long ready) {
         return new QueueSummary(
-                name, source, "string", false, ready, 0, 0, 0, -1, 0, 0, ready, 0, 0, "", "", 0, -1, 0, name, "");
+                name, source, "string", false, ready, 0, 0, 0, -1, 0, 0, ready, 0, 0, "", "", 0, -1, 0, name, "", "");
     }
 }
