@@ -1,6 +1,7 @@
 // Holds the session, selects the view for the address, and refreshes it.
 import { asApiError, endSession, monitor, sessions } from "./core/api.js";
 import { render, visible } from "./core/dom.js";
+import { dropStrayClick } from "./core/double-click.js";
 import { count, sentence } from "./core/format.js";
 import { Resource } from "./core/resource.js";
 import { link, page } from "./core/route.js";
@@ -162,6 +163,8 @@ function focusFilter(event) {
 
 addEventListener("hashchange", navigate);
 addEventListener("keydown", focusFilter);
+addEventListener("mousedown", dropStrayClick, { capture: true });
+addEventListener("click", dropStrayClick, { capture: true });
 document.addEventListener("visibilitychange", refresh);
 theme.addEventListener("change", redraw);
 sessions.addEventListener("expired", () => session && showLogin("Your session has ended. Log in to continue."));

@@ -1,5 +1,6 @@
 // Describes elements and updates the document in place, so that a refresh keeps focus, selection and scroll position.
 // Strings only ever become text nodes and attribute values.
+import { keepFocus } from "./focus.js";
 
 /** @typedef {Record<string, string | number | boolean | undefined | ((event: any) => unknown)>} Props */
 /** @typedef {{tag: string, props: Props, children: Item[]}} Tag */
@@ -57,12 +58,9 @@ export function h(selector, props, ...children) {
  * @param {Children} children
  */
 export function render(parent, ...children) {
-  const focused = document.activeElement;
+  const restoreFocus = keepFocus();
   updateChildren(parent, flatten(children));
-  // Moving a row takes the focus from it.
-  if (focused instanceof HTMLElement && focused.isConnected && document.activeElement === document.body) {
-    focused.focus({ preventScroll: true });
-  }
+  restoreFocus();
 }
 
 /**

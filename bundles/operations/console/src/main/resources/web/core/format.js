@@ -88,8 +88,12 @@ export const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1
 /** @param {string} constant such as `IN_FLIGHT` */
 export const label = (constant) => capitalized(constant.toLowerCase().replaceAll("_", " "));
 
-/** @param {string} text a message of the server */
-export const sentence = (text) => capitalized(text) + (/[.?!]$/.test(text) ? "" : ".");
+/**
+ * A key or name at the beginning, such as `delivery.rate` or `node-1`, keeps its spelling.
+ * @param {string} text a message of the server
+ */
+export const sentence = (text) =>
+  (/^\w+[._/-]\w/.test(text) ? text : capitalized(text)) + (/[.?!]$/.test(text) ? "" : ".");
 
 /**
  * A warning about the elements that consumers already hold, with a leading space; empty if there are none.

@@ -1,5 +1,6 @@
 import { asApiError } from "../core/api.js";
 import { h, render } from "../core/dom.js";
+import { keepFocus } from "../core/focus.js";
 import { sentence } from "../core/format.js";
 import { button, notice } from "./widgets.js";
 
@@ -12,6 +13,7 @@ import { button, notice } from "./widgets.js";
  * @property {string} name
  * @property {string} label
  * @property {string} [value]
+ * @property {string} [placeholder] what an empty field means
  * @property {string} [hint]
  * @property {string[]} [options] makes it a choice
  * @property {(option: string) => string} [optionLabel]
@@ -34,8 +36,14 @@ import { button, notice } from "./widgets.js";
 const TOAST_MILLIS = 6_000;
 const UNCERTAIN = " The change may have been made: check before you repeat it.";
 
-/** @param {ApiError} error */
-const failure = (error) => notice("bad", sentence(error.message), error.uncertain && UNCERTAIN);
+/**
+ * @param {ApiError} error
+ * @param {Field} [field] the field whose name begins the message; the user knows it by its label
+ */
+function failure({ message, uncertain }, field) {
+  const text = sentence(message);
+  return notice("bad", field ? field.label + text.slice(field.name.length) : text, uncertain && UNCERTAIN);
+}
 
 /** @param {string} text */
 function toast(text) {
@@ -52,10 +60,17 @@ function toast(text) {
  */
 export function createDialog(label) {
   const dialog = Object.assign(document.createElement("dialog"), { ariaLabel: label });
-  dialog.addEventListener("close", () => dialog.remove());
+  const restoreFocus = keepFocus();
+  dialog.addEventListener("close", () => {
+    dialog.remove();
+    restoreFocus();
+  });
   document.body.append(dialog);
   return dialog;
 }
+
+/** Whether a dialog of `ask` is open. */
+export const isAsking = () => document.querySelector("dialog[open] form") !== null;
 
 export function closeDialogs() {
   document.querySelectorAll("dialog").forEach((dialog) => dialog.close());
@@ -91,26 +106,18 @@ export function showNotice(title, content) {
   dialog.showModal();
 }
 
-/** @type {Set<string>} */
-const running = new Set();
-
 /**
- * Makes a change that needs no confirmation. A second click while it is in progress does nothing.
+ * Makes a change that needs no confirmation.
  * @param {Context} context
  * @param {string} title names the change and its target
  * @param {() => Promise<string>} run
  */
 export async function perform(context, title, run) {
-  if (running.has(title)) return;
-  running.add(title);
-  document.body.classList.add("busy");
   try {
     toast(await run());
   } catch (error) {
     showFailure(title, asApiError(error));
   } finally {
-    running.delete(title);
-    document.body.classList.toggle("busy", running.size > 0);
     context.changed();
   }
 }
@@ -144,6 +151,7 @@ export function ask(context, { title, text, fields = [], confirm, danger, run })
 
   /** @param {ApiError} [error] */
   function draw(error) {
+    const invalid = fields.find(({ name }) => error?.code === "invalid" && error.message.startsWith(`${name} `));
     const footer = h(
       "footer",
       null,
@@ -162,22 +170,44 @@ export function ask(context, { title, text, fields = [], confirm, danger, run })
         { onsubmit: submit },
         h("h2", null, title),
         text && h("p.muted.wrap", null, text),
-        fields.length > 0 && h("div.stack", { class: fields.length > 4 && "pairs" }, fields.map(field)),
-        error && failure(error),
+        fields.length > 0 &&
+          h(
+            "div.stack.fields",
+            { class: fields.length > 4 && "pairs" },
+            fields.map((each) => field(each, each === invalid)),
+          ),
+        error && failure(error, invalid),
         footer,
       ),
     );
+    const control = dialog.querySelector("[aria-invalid]");
+    if (control instanceof HTMLElement) control.focus({ preventScroll: true });
+    control?.parentElement?.scrollIntoView({ block: "nearest" });
+    dialog.querySelector("[role=alert]")?.scrollIntoView({ block: "nearest" });
   }
 
   draw();
   dialog.showModal();
+  return dialog;
 }
 
-/** @param {Field} field */
-function field({ name, label, value, hint, options, optionLabel = String, multiline, required, mustEqual }) {
+/**
+ * @param {Field} field
+ * @param {boolean} invalid
+ */
+function field(
+  { name, label, value, placeholder, hint, options, optionLabel = String, multiline, required, mustEqual },
+  invalid,
+) {
   const id = `field-${name}`;
-  const props = { id, name, required: required || mustEqual !== undefined, "aria-describedby": hint && `${id}-hint` };
-  const typed = { ...props, value, autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+  const props = {
+    id,
+    name,
+    required: required || mustEqual !== undefined,
+    "aria-invalid": invalid,
+    "aria-describedby": hint && `${id}-hint`,
+  };
+  const typed = { ...props, value, placeholder, autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
   /** @param {{target: HTMLInputElement}} event */
   const check = ({ target }) =>
     target.setCustomValidity(mustEqual?.includes(target.value) ? "" : `Type ${mustEqual?.[0]} to confirm.`);

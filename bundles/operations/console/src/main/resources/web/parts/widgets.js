@@ -72,7 +72,7 @@ export const meter = (fraction, tone = "info") =>
  * A disabled button stays focusable, so that the keyboard does not lose its place. The key ensures that a refresh never
  * turns the focused button into another.
  * @param {string} text
- * @param {() => unknown} action
+ * @param {() => unknown} action if it returns a promise, the button ignores clicks until that is settled
  * @param {{kind?: string, icon?: IconName, label?: string, disabled?: boolean}} [options]
  */
 export function button(text, action, { kind, icon: name, label, disabled } = {}) {
@@ -85,11 +85,22 @@ export function button(text, action, { kind, icon: name, label, disabled } = {})
       "aria-label": label,
       title: text ? undefined : label,
       "aria-disabled": disabled,
-      onclick: () => void (disabled || action()),
+      onclick: (event) => disabled || runOnce(event.currentTarget, action),
     },
     name && icon(name),
     text,
   );
+}
+
+/** @type {(control: Element, action: () => unknown) => Promise<void>} */
+async function runOnce(control, action) {
+  if (control.ariaBusy) return;
+  control.ariaBusy = "true";
+  try {
+    await action();
+  } finally {
+    control.ariaBusy = null;
+  }
 }
 
 /**

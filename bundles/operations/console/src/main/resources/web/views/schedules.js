@@ -118,9 +118,9 @@ function pause(context, schedule) {
   });
 }
 
-/** @type {(context: Context, schedule: string) => void} */
+/** @type {(context: Context, schedule: string) => Promise<void>} */
 function resume(context, schedule) {
-  void perform(context, `Resume ${schedule}`, () =>
+  return perform(context, `Resume ${schedule}`, () =>
     post("schedule/resume", { schedule }).then(() => `Resumed ${schedule}.`),
   );
 }

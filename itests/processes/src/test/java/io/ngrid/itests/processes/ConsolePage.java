@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import java.util.logging.Level;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -57,11 +59,59 @@ record ConsolePage(ChromeDriver browser) {
         script("location.hash = arguments[0]", fragment);
     }
 
-    /** Clicks the button or link that has this text or label. */
-    void click(String name) {
+    /** The button or link that has this text or label. */
+    WebElement control(String name) {
         String named = "[@aria-label='%1$s' or (not(@aria-label) and text()[normalize-space()='%1$s'])]";
-        find("//*[self::button or self::a or self::input]" + named.formatted(name))
-                .click();
+        return find("//*[self::button or self::a or self::input]" + named.formatted(name));
+    }
+
+    void click(String name) {
+        control(name).click();
+    }
+
+    /** Operates a button or link with the keyboard. */
+    void press(String name) {
+        control(name).sendKeys(Keys.ENTER);
+    }
+
+    /** Sends the second click of a double click to the position of an element, whatever covers it. */
+    void clickAgain(WebElement element) {
+        Object x = script("const box = arguments[0].getBoundingClientRect(); return box.x + 5", element);
+        Object y = script("const box = arguments[0].getBoundingClientRect(); return box.y + 5", element);
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            browser.executeCdpCommand(
+                    "Input.dispatchMouseEvent",
+                    Map.of(
+                            "type",
+                            type,
+                            "x",
+                            requireNonNull(x),
+                            "y",
+                            requireNonNull(y),
+                            "button",
+                            "left",
+                            "clickCount",
+                            2));
+        }
+    }
+
+    /** Delays the page's further requests to a route, such as {@code api/queues}, until {@link #releaseRequests}. */
+    void holdRequests(String route) {
+        script("""
+                const [route] = arguments, send = fetch, held = [];
+                window.fetch = (url, options) => url.startsWith(`${route}?`)
+                  ? new Promise((release) => held.push(release)).then(() => send(url, options))
+                  : send(url, options);
+                window.releaseRequests = () => {
+                  window.fetch = send;
+                  return held.map((release) => release()).length;
+                };
+                """, route);
+    }
+
+    /** Returns the number of requests that were held. */
+    long releaseRequests() {
+        return (Long) requireNonNull(script("return releaseRequests()"));
     }
 
     WebElement type(String label, String text) {
@@ -103,6 +153,30 @@ record ConsolePage(ChromeDriver browser) {
     /** Waits until the matching elements have exactly these texts. */
     void lists(String selector, String... expected) {
         eventually(selector).untilAsserted(() -> assertThat(texts(selector)).containsExactly(expected));
+    }
+
+    /** Waits until a field has a value. */
+    void hasValue(String label, String expected) {
+        eventually(label)
+                .untilAsserted(
+                        () -> assertThat(field(label).getDomProperty("value")).isEqualTo(expected));
+    }
+
+    /** Waits until the control with this text or label has the keyboard's focus. */
+    void hasFocus(String name) {
+        eventually("the focus")
+                .untilAsserted(
+                        () -> assertThat(browser.switchTo().activeElement().getAccessibleName())
+                                .isEqualTo(name));
+    }
+
+    /** Whether an element is visible from its top to its bottom without scrolling. */
+    boolean isInView(String selector) {
+        return Boolean.TRUE.equals(script("""
+                const element = document.querySelector(arguments[0]), box = element.getBoundingClientRect();
+                return [box.top + 2, box.bottom - 2]
+                  .every((y) => element.contains(document.elementFromPoint(box.x + box.width / 2, y)));
+                """, selector));
     }
 
     /** Saves the current view as {@code target/console-NAME.png}, for a review of its layout. */

@@ -61,7 +61,14 @@ abstract class ConsolePageCases {
     @Nested
     class Search extends ConsoleSearchCases {
         Search() {
-            super(cluster, page);
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
+        }
+    }
+
+    @Nested
+    class Actions extends ConsoleActionCases {
+        Actions() {
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
         }
     }
 
