@@ -1,16 +1,19 @@
-import { asApiError, monitor, post } from "../core/api.js";
+import { asApiError, get, monitor, post } from "../core/api.js";
 import { h } from "../core/dom.js";
 import { heldRemark } from "../core/format.js";
 import { displayName } from "../core/names.js";
+import { Resource } from "../core/resource.js";
 import { go, link } from "../core/route.js";
 import { ask, confirmation, showFailure } from "./dialogs.js";
 import { fetched } from "./loaded.js";
 import { button, card, facts, faint } from "./widgets.js";
 
-/** @import {Resource} from "../core/resource.js" */
 /** @import {Context, SettingField, Settings} from "../core/types.js" */
 /** @import {Field} from "./dialogs.js" */
 /** @typedef {"queue" | "topic" | "map"} Kind */
+
+/** The value that removes a limit. */
+const NONE = "none";
 
 /** The codecs for which the server can encode what a user types. */
 export const TEXT_CODECS = ["string", "bytes", "json", "ngrid.amqp"];
@@ -22,64 +25,90 @@ export const TEXT_CODECS = ["string", "bytes", "json", "ngrid.amqp"];
  */
 async function withFields(kind, open) {
   try {
-    const fields = (await monitor("settings"))[kind];
-    if (!document.querySelector("dialog")) open(fields); // a double click opens one form
+    open((await monitor("settings"))[kind]);
   } catch (error) {
     showFailure("Load the settings", asApiError(error));
   }
 }
 
 /** @type {(setting: SettingField) => Field} */
-const field = ({ key, description }) => ({ name: key, label: key, hint: description });
+const field = ({ key, description, defaultValue }) => ({
+  name: key,
+  label: key,
+  hint: description,
+  placeholder: defaultValue === NONE ? NONE : undefined,
+});
 
 /**
+ * Shows the current settings in a card, and in the form that edits them.
  * @param {Context} context
  * @param {Kind} kind
- * @param {Resource<{settings: Settings}>} resource
- * @param {() => void} retry
  */
-export function settingsCard(context, kind, resource, retry) {
-  const current = resource.data?.settings;
-  return card(
-    "Settings",
-    current &&
-      context.may(`${kind}/set`) &&
-      button("Edit", () => withFields(kind, (fields) => edit(context, kind, fields, current)), {
-        label: "Edit settings",
-      }),
-    fetched(resource, retry, ({ settings }) =>
-      h(
-        "div.padded",
-        null,
-        facts(Object.entries(settings).map(([key, value]) => [key, value && value !== "none" ? value : faint("none")])),
-      ),
-    ),
-  );
-}
+export function settingsPanel(context, kind) {
+  /** @type {Resource<{settings: Settings}>} */
+  const resource = new Resource(loaded);
+  /** @type {Settings} */
+  let current = {};
+  /** @type {HTMLDialogElement | undefined} */
+  let dialog;
 
-/**
- * @param {Context} context
- * @param {Kind} kind
- * @param {SettingField[]} fields
- * @param {Settings} settings
- */
-function edit(context, kind, fields, settings) {
-  ask(context, {
-    title: `Settings of ${nameOf(context, kind)}`,
-    text: "Changes apply on all nodes. Update the configuration files as well.",
-    fields: fields.map((setting) => ({
-      ...field(setting),
-      value: settings[setting.key],
-      options: setting.open ? undefined : setting.choices,
-    })),
-    confirm: "Save",
-    async run(values) {
-      // Sending only the edited settings keeps what someone else has changed meanwhile.
-      const edited = Object.entries(values).filter(([name, value]) => value !== settings[name]);
-      const { result } = await post(`${kind}/set`, { ...Object.fromEntries(edited), [kind]: context.name });
-      return `Settings of ${nameOf(context, kind)}: ${result}.`;
+  /** Fields that the user has not edited follow the cluster, so only an edit makes a field differ from `current`. */
+  function loaded() {
+    const latest = resource.data?.settings ?? current;
+    for (const [key, value] of Object.entries(latest)) {
+      const control = dialog?.querySelector("form")?.[key];
+      if (control && control.value === current[key] && value !== current[key]) control.value = value;
+    }
+    current = latest;
+    context.redraw();
+  }
+
+  /** @param {SettingField[]} fields */
+  function edit(fields) {
+    dialog = ask(context, {
+      title: `Settings of ${nameOf(context, kind)}`,
+      text: "Changes apply on all nodes. Update the configuration files as well.",
+      fields: fields.map((setting) => ({
+        ...field(setting),
+        value: current[setting.key],
+        required: !["", NONE].includes(setting.defaultValue),
+        options: setting.open ? undefined : setting.choices,
+      })),
+      confirm: "Save",
+      async run(values) {
+        // Sending only the edited settings keeps a change that the form has not seen yet.
+        const edited = fields
+          .filter(({ key }) => values[key] !== current[key])
+          .map(({ key, defaultValue }) => [key, values[key].trim() || (defaultValue === NONE ? NONE : "")]);
+        const { result } = await post(`${kind}/set`, { ...Object.fromEntries(edited), [kind]: context.name });
+        return `Settings of ${nameOf(context, kind)}: ${result}.`;
+      },
+    });
+  }
+
+  return {
+    /** @param {string} key */
+    value: (key) => resource.data?.settings[key],
+    /** The read waits while there is no quorum, so it neither delays the refresh of the page nor is repeated meanwhile. */
+    poll() {
+      if (!resource.pending) void resource.load(() => get(`${kind}/settings`, { [kind]: context.name }));
     },
-  });
+    render: (editable = true) =>
+      card(
+        "Settings",
+        resource.data &&
+          editable &&
+          context.may(`${kind}/set`) &&
+          button("Edit", () => withFields(kind, edit), { label: "Edit settings" }),
+        fetched(resource, context.changed, ({ settings }) =>
+          h(
+            "div.padded",
+            null,
+            facts(Object.entries(settings).map(([key, value]) => [key, value && value !== NONE ? value : faint(NONE)])),
+          ),
+        ),
+      ),
+  };
 }
 
 /**
@@ -92,7 +121,7 @@ export function createButton(context, kind) {
     ask(context, {
       title: `New ${kind}`,
       fields: [
-        { name: kind, label: "Name", required: true },
+        { name: "name", label: "Name", required: true },
         ...fields.map((setting) => ({
           ...field(setting),
           ...(setting.choices.length > 0 && { options: setting.choices, value: setting.defaultValue }),
@@ -101,13 +130,13 @@ export function createButton(context, kind) {
       confirm: "Create",
       async run(values) {
         // A setting that is left at its default stays unset, so that a configuration file can still specify it.
-        const given = fields.filter(({ key, defaultValue }) => values[key] && values[key] !== defaultValue);
+        const given = fields.filter(({ key, defaultValue }) => values[key].trim() && values[key] !== defaultValue);
         const { result } = await post(`${kind}/create`, {
           ...Object.fromEntries(given.map(({ key }) => [key, values[key]])),
-          [kind]: values[kind],
+          [kind]: values.name,
         });
-        go(link(`${kind}s`, values[kind]));
-        return `${values[kind]}: ${result}.`;
+        go(link(`${kind}s`, values.name));
+        return `${values.name}: ${result}.`;
       },
     });
   return context.may(`${kind}/create`) && button(`New ${kind}`, () => withFields(kind, create), { icon: "plus" });

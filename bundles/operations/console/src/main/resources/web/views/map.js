@@ -9,12 +9,12 @@ import { ask, confirmation } from "../parts/dialogs.js";
 import { drawer } from "../parts/drawer.js";
 import { fetched, polled } from "../parts/loaded.js";
 import { forwardPaging } from "../parts/paging.js";
-import { deleteButton, settingsCard, TEXT_CODECS } from "../parts/settings.js";
+import { deleteButton, settingsPanel, TEXT_CODECS } from "../parts/settings.js";
 import { table } from "../parts/table.js";
 import { button, card, empty, facts, faint, heading, sub } from "../parts/widgets.js";
 
 /** @import {Child} from "../core/dom.js" */
-/** @import {Context, Entry, MapSummary, Settings, View} from "../core/types.js" */
+/** @import {Context, Entry, MapSummary, View} from "../core/types.js" */
 /** @typedef {{entries: Entry[], next: string}} Page */
 
 const PAGE_SIZE = 50;
@@ -31,8 +31,7 @@ export function mapView(page) {
     context.redraw();
     drawEntry();
   });
-  /** @type {Resource<{settings: Settings}>} */
-  const settings = new Resource(context.redraw);
+  const settings = settingsPanel(context, "map");
   /** @type {Resource<Page>} */
   const listed = new Resource(context.redraw);
   /** @type {Resource<{entry: Entry, content: () => Child}>} */
@@ -78,11 +77,13 @@ export function mapView(page) {
   }
 
   return {
-    poll: () => summary.load(() => monitor("map", { map })),
+    poll() {
+      settings.poll();
+      return summary.load(() => monitor("map", { map }));
+    },
     dispose: panel.dispose,
     read(again) {
       const key = parameter("key");
-      settings.follow(map, again, () => get("map/settings", { map }));
       const query = { map, prefix: parameter("prefix") ?? "", from: parameter("from") ?? "", limit: PAGE_SIZE };
       listed.follow(JSON.stringify(query), again, () => get("map/entries", query));
       found.follow(key, again, async () => {
@@ -114,7 +115,7 @@ export function mapView(page) {
             fetched(listed, context.changed, entryList),
             paging(parameter("prefix") ?? "", listed.data?.next ?? ""),
           ),
-          settingsCard(context, "map", settings, context.changed),
+          settings.render(),
         ),
       ]),
   };

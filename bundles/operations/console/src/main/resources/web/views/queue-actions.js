@@ -100,10 +100,10 @@ export function redrive(context, dead) {
   ask(context, {
     title: `Retry all dead letters of ${displayName(context.name)}?`,
     text: `This returns ${plural(dead, "dead letter")} to the queue. If the cause is not fixed, they will fail again.`,
-    fields: [{ name: "max", label: "At most", value: String(dead), required: true }],
+    fields: [{ name: "max", label: "At most", value: String(dead), placeholder: "all" }],
     confirm: "Retry",
     run: ({ max }) =>
-      post("queue/redrive", { queue: context.name, max }).then(
+      post("queue/redrive", { queue: context.name, max: max.trim() || undefined }).then(
         ({ count }) => `Requeued ${plural(count, "dead letter")}.`,
       ),
   });

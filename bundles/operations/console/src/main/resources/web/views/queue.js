@@ -1,4 +1,4 @@
-import { get, monitor } from "../core/api.js";
+import { monitor } from "../core/api.js";
 import { h } from "../core/dom.js";
 import { count, duration, micros, NONE, plural } from "../core/format.js";
 import { Resource } from "../core/resource.js";
@@ -8,14 +8,14 @@ import { elementLink } from "../parts/element-columns.js";
 import { findingCard } from "../parts/findings.js";
 import { polled } from "../parts/loaded.js";
 import { isTemporary, queueBadges, sizeOf } from "../parts/queue-columns.js";
-import { settingsCard } from "../parts/settings.js";
+import { settingsPanel } from "../parts/settings.js";
 import { table } from "../parts/table.js";
 import { amount, card, empty, faint, heading, notice, sub } from "../parts/widgets.js";
 import { elementBrowser } from "./elements.js";
 import { keyList } from "./keys.js";
 import { queueActions } from "./queue-actions.js";
 
-/** @import {Consumer, Context, Queue, QueueDetail, Settings, View} from "../core/types.js" */
+/** @import {Consumer, Context, Queue, QueueDetail, View} from "../core/types.js" */
 /** @import {Column} from "../parts/table.js" */
 
 /** @type {Column<Consumer>[]} */
@@ -60,16 +60,17 @@ export function queueView(context) {
   const { name } = context;
   /** @type {Resource<QueueDetail>} */
   const detail = new Resource(context.redraw);
-  /** @type {Resource<{settings: Settings}>} */
-  const settings = new Resource(context.redraw);
+  const settings = settingsPanel(context, "queue");
   const plots = charts();
   const browser = elementBrowser(context);
   const keys = keyList(context);
 
   return {
-    poll: () => detail.load(() => monitor("queue", { queue: name })),
+    poll() {
+      settings.poll();
+      return detail.load(() => monitor("queue", { queue: name }));
+    },
     read(again) {
-      settings.follow(name, again, () => get("queue/settings", { queue: name }));
       browser.read(again);
       keys.read(again);
     },
@@ -98,8 +99,8 @@ export function queueView(context) {
           ),
         findingCard(findings),
         !isTemporary(queue) && plots.show(history),
-        keys.render(queue.blocked > 0 || settings.data?.settings.order === "fair"),
-        browser.render(queue, settings.data?.settings["dead.letters"]),
+        keys.render(queue.blocked > 0 || settings.value("order") === "fair"),
+        browser.render(queue, settings.value("dead.letters")),
         h(
           "div.columns.uneven",
           { key: "details" },
@@ -111,12 +112,7 @@ export function queueView(context) {
                 ? table("Consumers", CONSUMER_COLUMNS, consumers, (consumer) => `${consumer.node} ${consumer.bundle}`)
                 : empty("No consumer", "No bundle or client on a reachable node takes elements from this queue."),
             ),
-          settingsCard(
-            isTemporary(queue) ? { ...context, may: () => false } : context,
-            "queue",
-            settings,
-            context.changed,
-          ),
+          settings.render(!isTemporary(queue)),
         ),
       ]),
   };

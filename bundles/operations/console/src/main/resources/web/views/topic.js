@@ -1,4 +1,4 @@
-import { get, monitor, post } from "../core/api.js";
+import { monitor, post } from "../core/api.js";
 import { h } from "../core/dom.js";
 import { plural, rate, sentence } from "../core/format.js";
 import { displayName } from "../core/names.js";
@@ -9,24 +9,25 @@ import { findingCard } from "../parts/findings.js";
 import { polled } from "../parts/loaded.js";
 import { DUPLICATE, OFFER_FIELDS, offerParameters } from "../parts/offer.js";
 import { sizeOf, SUBSCRIPTION_COLUMNS } from "../parts/queue-columns.js";
-import { deleteButton, settingsCard, TEXT_CODECS } from "../parts/settings.js";
+import { deleteButton, settingsPanel, TEXT_CODECS } from "../parts/settings.js";
 import { pagedTable } from "../parts/table.js";
 import { button, card, empty, heading } from "../parts/widgets.js";
 import { durableSubscriptions, topicBadges } from "./topics.js";
 
-/** @import {Context, Finding, Settings, Topic, View} from "../core/types.js" */
+/** @import {Context, Finding, Topic, View} from "../core/types.js" */
 
 /** @type {(context: Context) => View} */
 export function topicView(context) {
   const { name } = context;
   /** @type {Resource<{topic: Topic, findings: Finding[]}>} */
   const detail = new Resource(context.redraw);
-  /** @type {Resource<{settings: Settings}>} */
-  const settings = new Resource(context.redraw);
+  const settings = settingsPanel(context, "topic");
 
   return {
-    poll: () => detail.load(() => monitor("topic", { topic: name })),
-    read: (again) => settings.follow(name, again, () => get("topic/settings", { topic: name })),
+    poll() {
+      settings.poll();
+      return detail.load(() => monitor("topic", { topic: name }));
+    },
     render: () =>
       polled(detail, ({ topic, findings }) => [
         heading([topic.displayName, topicBadges(topic)], summary(topic), actions(context, topic)),
@@ -41,7 +42,7 @@ export function topicView(context) {
                 "A topic keeps nothing for later subscriptions, so its publications are discarded.",
               ),
         ),
-        settingsCard(context, "topic", settings, context.changed),
+        settings.render(),
       ]),
   };
 }

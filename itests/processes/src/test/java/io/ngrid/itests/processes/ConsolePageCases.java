@@ -66,6 +66,13 @@ abstract class ConsolePageCases {
     }
 
     @Nested
+    class Forms extends ConsoleFormCases {
+        Forms() {
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
+        }
+    }
+
+    @Nested
     class Actions extends ConsoleActionCases {
         Actions() {
             super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
