@@ -31,6 +31,8 @@ export class Search {
   causes;
   offset = 0;
   closed = false;
+  /** Whether the first results have arrived. */
+  reported = false;
 
   #following = false;
   #redraw;
@@ -51,6 +53,11 @@ export class Search {
 
   get running() {
     return this.status?.phase === "SEARCHING" || this.status?.phase === "APPLYING";
+  }
+
+  /** Whether it has ended without a complete result. */
+  get stopped() {
+    return this.status?.phase === "CANCELLED" || this.status?.phase === "FAILED";
   }
 
   /** Reads the progress until the work ends or a request fails. */
@@ -106,11 +113,15 @@ export class Search {
 
   /** @param {SearchStatus} status */
   async #readResults({ id, matches }) {
+    // A repeated search starts on the page of the previous one, which may no longer exist.
+    while (!this.running && this.offset > 0 && this.offset >= matches) this.offset -= MATCHES_PER_PAGE;
     const expected = Math.min(MATCHES_PER_PAGE, matches - this.offset);
     await Promise.all([
       (this.matches.data?.found ?? 0) < expected && this.turnTo(this.offset),
       !this.running && matches > 0 && this.causes.load(() => get("search/causes", { search: id })),
     ]);
+    this.reported = true;
+    this.#redraw();
   }
 
   /** @param {Promise<SearchStatus>} request */

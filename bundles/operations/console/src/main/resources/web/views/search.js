@@ -3,7 +3,7 @@ import { h } from "../core/dom.js";
 import { count, duration, plural, sentence } from "../core/format.js";
 import { linkHere } from "../core/route.js";
 import { MATCHES_PER_PAGE, Search } from "../core/search.js";
-import { showFailure, showNotice } from "../parts/dialogs.js";
+import { isAsking, showFailure, showNotice } from "../parts/dialogs.js";
 import { elementColumns, elementLink, groupOf } from "../parts/element-columns.js";
 import { fetched } from "../parts/loaded.js";
 import { table } from "../parts/table.js";
@@ -31,17 +31,26 @@ const CAUSE_COLUMNS = [
 export function elementSearch(context) {
   /** @type {Search | undefined} */
   let search;
+  /**
+   * Stays on the page until its repetition has results, so that the rows keep the focus and the scroll position.
+   * @type {Search | undefined}
+   */
+  let previous;
   /** @type {string | undefined} */
   let subject;
+  const shown = () => (search?.reported || search?.error ? search : (previous ?? search));
   const close = () => search?.close();
   addEventListener("pagehide", close);
 
-  function start() {
+  /** @param {Search} [repeated] */
+  function start(repeated) {
     close();
+    previous = repeated && shown();
     const conditions = searchConditions();
     subject = JSON.stringify(conditions);
     search = conditions && new Search({ queue: context.name, ...conditions }, context.redraw, () => ended(started));
     const started = search;
+    if (started && repeated) started.offset = repeated.offset;
     context.redraw();
   }
 
@@ -92,16 +101,21 @@ export function elementSearch(context) {
       close();
     },
     /**
-     * A search can be expensive, so only the user repeats it. A change reloads the current page of its matches.
+     * Only a new search yields the counts after a change. An open confirmation refers to the current one, which therefore stays.
      * @param {boolean} again
      */
     read(again) {
       if (JSON.stringify(searchConditions()) !== subject) start();
-      else if (again && search?.running) void search.follow();
-      else if (again && search?.matches.data && !search.change) void search.turnTo(search.offset);
+      else if (!again || !search) return;
+      else if (!search.stopped && !search.change && !isAsking()) start(search);
+      else if (search.running) void search.follow();
+      else if (search.matches.data && !search.change) void search.turnTo(search.offset);
     },
-    form: () => searchForm(start),
-    results: () => search && results(search),
+    form: () => searchForm(() => start()),
+    results() {
+      const current = shown();
+      return current && results(current);
+    },
   };
 }
 
@@ -162,13 +176,14 @@ function matches(search, { phase, matches, message, query: { groups } }) {
   return [
     fetched(search.matches, () => search.turnTo(offset), list),
     matches > MATCHES_PER_PAGE &&
+      end > offset &&
       h(
         "footer",
         { key: "matches" },
         `${count(offset + 1)}–${count(end)} of ${count(matches)}`,
         h("span.push"),
-        button("Previous", () => search.turnTo(offset - MATCHES_PER_PAGE), { disabled: offset === 0 }),
-        button("Next", () => search.turnTo(end), { disabled: end === matches }),
+        button("Previous", () => void search.turnTo(offset - MATCHES_PER_PAGE), { disabled: offset === 0 }),
+        button("Next", () => void search.turnTo(end), { disabled: end === matches }),
       ),
   ];
 }

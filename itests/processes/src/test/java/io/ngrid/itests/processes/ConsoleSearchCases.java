@@ -8,12 +8,13 @@ import io.ngrid.itests.processes.stuck.StuckWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Finding elements and keys in the console, and changing all matches. */
-abstract class ConsoleSearchCases {
+abstract class ConsoleSearchCases extends ConsoleCases {
     private static final String MATCHES = "table[aria-label=Matches] a.mono";
     private static final String KEYS = "table[aria-label=Keys] a";
 
@@ -30,12 +31,8 @@ abstract class ConsoleSearchCases {
             };
             """;
 
-    private final ConsoleCluster cluster;
-    private final ConsolePage page;
-
     ConsoleSearchCases(ConsoleCluster cluster, ConsolePage page) {
-        this.cluster = cluster;
-        this.page = page;
+        super(cluster, page);
     }
 
     @Test
@@ -70,6 +67,28 @@ abstract class ConsoleSearchCases {
         open("viewer", "/queues/page-parked?search=2&states=READY");
         page.lists(MATCHES, "RED-2");
         page.lists(".progress button", "Search again");
+    }
+
+    @Test
+    void theCountFollowsDeletionsAndThePageIsKeptWhileItExists() {
+        create("page-count", IntStream.range(0, 22).mapToObj(i -> "e" + i).toArray(String[]::new));
+        open("manager", "/queues/page-count?search=e");
+        page.click("Next");
+        page.press("e20");
+        page.click("Delete");
+        page.click("Delete");
+        page.lists(".progress strong", "21 matches");
+        page.lists(MATCHES, "e21");
+
+        page.press("e21");
+        page.click("Delete");
+        page.click("Delete");
+        page.lists(".progress strong", "20 matches");
+        page.shows(MATCHES, "e0", "e19");
+
+        page.press("Delete matches");
+        page.type("Type 20 to confirm", "20").sendKeys(Keys.ENTER);
+        page.shows(".result .good", "Deleted 20 of 20 elements");
     }
 
     @Test
@@ -168,26 +187,5 @@ abstract class ConsoleSearchCases {
         page.shows("table[aria-label=Events]", "page-events-later");
         assertThat(page.texts("table[aria-label=Events] tbody tr")).hasSize(2);
         api.post("queue/delete", "queue", "page-events-later");
-    }
-
-    private void open(String user, String fragment) {
-        page.openAs(user, cluster.url(cluster.follower()) + "#" + fragment);
-    }
-
-    private ConsoleClient api() {
-        return cluster.client(cluster.follower(), "admin");
-    }
-
-    private ConsoleClient create(String queue, String... elements) {
-        ConsoleClient api = api();
-        api.post("queue/create", "queue", queue);
-        for (String element : elements) {
-            api.post("queue/offer", "queue", queue, "text", element);
-        }
-        return api;
-    }
-
-    private List<String> ready(String queue) {
-        return api().get("elements", "queue", queue).findValuesAsText("text");
     }
 }
