@@ -1,6 +1,7 @@
 import { h } from "../core/dom.js";
 import { bytes } from "../core/format.js";
-import { button, notice } from "./widgets.js";
+import { copyButton } from "./copy.js";
+import { notice } from "./widgets.js";
 
 /** @import {Child} from "../core/dom.js" */
 /** @import {Content} from "../core/types.js" */
@@ -23,19 +24,11 @@ export function contentViewer(title, content, redraw) {
   const body = (/** @type {Child} */ text) =>
     h("pre.content", { tabindex: 0, role: "group", "aria-label": title }, text);
   const views = { stored: body(content.text), formatted: body(formatted ?? content.text) };
+  const copy = copyButton(`Copy ${title.toLowerCase()}`, content.text, redraw);
   let raw = false;
-  let copied = "";
 
   function toggle() {
     raw = !raw;
-    redraw();
-  }
-
-  async function copy() {
-    copied = await navigator.clipboard.writeText(content.text).then(
-      () => "Copied",
-      () => "The browser denied copying",
-    );
     redraw();
   }
 
@@ -48,10 +41,9 @@ export function contentViewer(title, content, redraw) {
         null,
         h("h3", null, title),
         h("span.muted.small", null, `${FORMATS[content.format]} · ${bytes(content.sizeBytes)}`),
-        h("span.push.muted.small", { role: "status" }, copied),
+        h("span.push"),
         formatted && h("button.button.quiet", { type: "button", onclick: toggle }, raw ? "Show formatted" : "Show raw"),
-        // The clipboard is available only on loopback and over HTTPS.
-        isSecureContext && !content.truncated && button("Copy", copy, { kind: "quiet" }),
+        !content.truncated && copy(),
       ),
       content.note && notice("info", content.note),
       content.truncated && notice("warn", "Only the beginning is shown."),

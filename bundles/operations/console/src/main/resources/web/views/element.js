@@ -9,6 +9,7 @@ import { drawer } from "../parts/drawer.js";
 import { blockerLink, stateBadge, typedHeaders } from "../parts/element-columns.js";
 import { fetched } from "../parts/loaded.js";
 import { DEFAULT_PRIORITY } from "../parts/offer.js";
+import { stackTraceViewer } from "../parts/stack-trace.js";
 import { facts } from "../parts/widgets.js";
 import { elementActions } from "./element-actions.js";
 
@@ -20,7 +21,7 @@ import { elementActions } from "./element-actions.js";
  * @param {Context} context
  */
 export function elementPanel(context) {
-  /** @type {Resource<{element: QueueElement, stackTrace: string, content: () => Child}>} */
+  /** @type {Resource<{element: QueueElement, stackTrace: () => Child, content: () => Child}>} */
   const resource = new Resource(draw);
   const panel = drawer("element");
 
@@ -39,13 +40,7 @@ export function elementPanel(context) {
         Object.keys(element.headers).length > 0 &&
           h("div.stack.headers", null, h("h3", null, "Headers"), facts(typedHeaders(element))),
         content(),
-        stackTrace &&
-          h(
-            "div.stack",
-            null,
-            h("h3", null, "Stack trace"),
-            h("pre.content.stack-trace", { tabindex: 0, role: "group", "aria-label": "Stack trace" }, stackTrace),
-          ),
+        stackTrace(),
         h("div.row", null, elementActions(context, [element], panel.close)),
       ]),
     );
@@ -58,10 +53,15 @@ export function elementPanel(context) {
       const sequence = numberParameter("element");
       resource.follow(sequence?.toString(), again, async () => {
         const element = await get("element", { queue: context.name, sequence });
-        const { stackTrace } = element.reason
-          ? await get("element/stack-trace", { queue: context.name, sequence })
-          : { stackTrace: "" };
-        return { element, stackTrace, content: contentViewer("Content", element.content, draw) };
+        const { stackTrace } =
+          element.reason || element.state === "DEAD"
+            ? await get("element/stack-trace", { queue: context.name, sequence })
+            : { stackTrace: "" };
+        return {
+          element,
+          stackTrace: stackTraceViewer(element, stackTrace, draw),
+          content: contentViewer("Content", element.content, draw),
+        };
       });
       draw();
     },

@@ -17,6 +17,9 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /** Starts the headless Chromium on the PATH. Both programs are named explicitly, so Selenium downloads nothing. */
 final class Chromium {
+    /** A name of the loopback address that the browser treats like another machine. */
+    static final String OTHER_HOST = "console.test";
+
     private Chromium() {}
 
     /** Starts a browser, which the caller must quit. Skips the test if Chromium or its driver is not installed. */
@@ -35,7 +38,8 @@ final class Chromium {
                         "--disable-component-update",
                         "--disable-sync",
                         "--no-proxy-server",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost");
+                        "--host-resolver-rules=MAP " + OTHER_HOST
+                                + " 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost");
         ChromeDriverService driver = new ChromeDriverService.Builder()
                 .usingDriverExecutable(find("chromedriver"))
                 .build();

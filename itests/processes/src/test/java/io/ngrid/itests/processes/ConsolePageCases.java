@@ -79,6 +79,13 @@ abstract class ConsolePageCases {
         }
     }
 
+    @Nested
+    class Traces extends ConsoleTraceCases {
+        Traces() {
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
+        }
+    }
+
     @Test
     void aSharedLinkSurvivesTheLoginAndALostSessionReturnsToIt() {
         page.open(cluster.url(cluster.follower()) + "#/nodes");
