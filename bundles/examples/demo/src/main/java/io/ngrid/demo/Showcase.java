@@ -32,7 +32,9 @@ final class Showcase {
 
     private static void startShop(KarafInstance instance) throws IOException {
         Files.deleteIfExists(instance.base().resolve("etc/io.ngrid.example.producer.cfg"));
-        instance.edit("io.ngrid.queue-orders.cfg", Map.of("name", "orders", "capacity", "10000"));
+        // With the default attempts, a failing order would take an hour to become a dead letter.
+        instance.edit(
+                "io.ngrid.queue-orders.cfg", Map.of("name", "orders", "capacity", "10000", "max.deliveries", "3"));
         instance.edit("io.ngrid.topic-shipped.cfg", Map.of("name", "shipped"));
         instance.edit("io.ngrid.queue-emails.cfg", Map.of("name", "emails"));
         // These limits let the demo run for days.

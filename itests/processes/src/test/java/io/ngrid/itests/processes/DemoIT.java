@@ -93,6 +93,13 @@ class DemoIT {
                                     .at("/elements/0/orderingKey")
                                     .asText())
                             .startsWith("customer-"));
+            await().atMost(PlainCluster.LONG)
+                    .untilAsserted(() -> assertThat(console.get("elements", "queue", "orders", "state", "dead")
+                                    .findValuesAsText("sequence"))
+                            .map(sequence -> console.get("element/stack-trace", "queue", "orders", "sequence", sequence)
+                                    .get("stackTrace")
+                                    .asText())
+                            .anyMatch(trace -> trace.contains("at io.ngrid.examples.shop.Shipping.")));
             if (Prometheus.isInstalled()) {
                 scrape(ports);
             }

@@ -16,7 +16,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Places orders at a rate that rises and falls. Each customer's orders are shipped in order. A few have no address. */
+/** Places orders at a rate that rises and falls. Each customer's orders are shipped in order. A few have no address, or an unknown one. */
 @Component(
         service = {},
         immediate = true,
@@ -52,11 +52,19 @@ public final class Customers {
     private void run() {
         try {
             for (long count = 0; !stop.await(pauseMillis(), TimeUnit.MILLISECONDS); count++) {
-                order(count % ORDERS_PER_MISTAKE == 0 ? "" : CITIES.get((int) (count % CITIES.size())));
+                order(address(count));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static String address(long count) {
+        return switch ((int) (count % ORDERS_PER_MISTAKE)) {
+            case 0 -> "";
+            case 1 -> "Atlantis";
+            default -> CITIES.get((int) (count % CITIES.size()));
+        };
     }
 
     /** Between 100 and 500 ms, with a period of about two minutes. */

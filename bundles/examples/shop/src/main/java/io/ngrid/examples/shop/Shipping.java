@@ -13,7 +13,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
 
-/** Ships each order, and rejects those without an address. */
+/** Ships each order. It rejects those without an address, and fails on those that no carrier can deliver. */
 @Component(
         service = QueueListener.class,
         property = {"ngrid.queue=orders", "ngrid.concurrency=2"},
@@ -48,6 +48,10 @@ public final class Shipping implements DeliveryListener<String> {
         if (order.contains("\"address\":\"\"")) {
             delivery.reject("the order has no address");
             return;
+        }
+        if (order.contains("Atlantis")) {
+            // Unlike a rejection, an exception is retried, and its dead letter keeps the stack trace.
+            throw new IllegalStateException("no carrier delivers to Atlantis");
         }
         Thread.sleep(ThreadLocalRandom.current().nextLong(20, 200)); // the work
         String id = "order-" + delivery.sequence();
