@@ -61,7 +61,28 @@ abstract class ConsolePageCases {
     @Nested
     class Search extends ConsoleSearchCases {
         Search() {
-            super(cluster, page);
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
+        }
+    }
+
+    @Nested
+    class Forms extends ConsoleFormCases {
+        Forms() {
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
+        }
+    }
+
+    @Nested
+    class Actions extends ConsoleActionCases {
+        Actions() {
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
+        }
+    }
+
+    @Nested
+    class Traces extends ConsoleTraceCases {
+        Traces() {
+            super(ConsolePageCases.this.cluster, ConsolePageCases.this.page);
         }
     }
 
@@ -339,7 +360,9 @@ abstract class ConsolePageCases {
                 cluster.leader(),
                 "ngrid:queue-set --setting 'delivery.rate=1/1d' " + queue + "; ngrid:queue-poll " + queue);
 
-        page.shows("h1", "Rate limit");
+        page.shows("h1", "Rate limit 1/1d");
+        page.click("Queues");
+        page.shows("table", "Rate limit 1/1d");
         api().post("queue/delete", "queue", queue, "force", "true");
     }
 
