@@ -61,8 +61,8 @@ record CronField(String title, int min, int max, List<String> names) {
         int first = from == null ? min : value(from);
         int last = to != null ? value(to) : from == null || stepped ? max : first;
         if (equals(WEEKDAY) && dialect == Dialect.SPRING) {
-            // Spring's week begins on Monday, except in a range from Sunday.
-            first = from == null ? 1 : to != null ? first % 7 : first;
+            // Spring's week begins on Monday, except in a range from Sunday to another day.
+            first = from == null ? 1 : to != null && first != last ? first % 7 : first;
         } else if (equals(WEEKDAY)) {
             first = "SUN".equals(from) || to == null ? first % 7 : first;
             last = (to == null ? from != null && !stepped : first == 0 && to.equals("SUN")) ? first : last;

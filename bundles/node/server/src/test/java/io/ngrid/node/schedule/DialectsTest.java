@@ -41,6 +41,7 @@ class DialectsTest {
             SPRING | 0 0 9 1-7 * MON
             SPRING | 0 0 0 ? * */2
             SPRING | 0 0 0 * * SUN-TUE
+            SPRING | 0 0 0 * * SUN-SUN
             SPRING | 0 0 0 1,L * ?
             SPRING | 0 0 0 ? * MON#1,FRIL
             SPRING | */60 */90 */24 * * *
