@@ -32,6 +32,7 @@ final class TestKaraf {
             throw new IllegalStateException("Karaf 4.4 does not start on Java " + java
                     + ". Install a JDK from 17 to 23, and pass its directory to Maven with -Dkaraf.jdk=DIRECTORY.");
         }
+        requireFilesInFeature();
         Launcher.restrictRmiToLoopback();
         String version = System.getProperty("karaf.version");
         String ngrid = System.getProperty("ngrid.version");
@@ -83,6 +84,18 @@ final class TestKaraf {
                     "--add-exports=java.rmi/sun.rmi.registry=ALL-UNNAMED",
                     "--add-exports=jdk.naming.rmi/com.sun.jndi.url.rmi=ALL-UNNAMED")
         };
+    }
+
+    /** Otherwise the components that need a forgotten queue or map would stay inactive without any message. */
+    private static void requireFilesInFeature() throws IOException {
+        String feature = Files.readString(target("feature/feature.xml"));
+        try (Stream<Path> files = Files.list(Path.of("src/main/etc"))) {
+            for (String name : files.map(file -> file.getFileName().toString()).toList()) {
+                if (name.endsWith(".cfg") && !feature.contains("/" + name + "\"")) {
+                    throw new IllegalStateException("src/main/feature/feature.xml has no <configfile> for " + name);
+                }
+            }
+        }
     }
 
     /** Adds the content of a KAR to {@code target/exam/repository}, because Karaf cannot boot from the archive itself. */

@@ -64,7 +64,7 @@ class WithoutQuorumTest {
     /** Each line has an interface and the names of its methods. A method that ends with "Async" needs no entry. */
     private enum Kind {
         RETURNS("Returns immediately", """
-                NGridNode id cluster state canServe reason leader epoch members featureLevel queues maps topics queueSettings mapSettings
+                NGridNode id cluster clusterId state canServe reason leader epoch members featureLevel queues maps topics queueSettings mapSettings
                 NGridNode queue map topic lock singleton schedule addListener removeListener
                 DistributedQueue name offering admin consume closeOnBundleStop resume
                 DistributedMap name getLocal putting removing expecting adding keySet values entrySet

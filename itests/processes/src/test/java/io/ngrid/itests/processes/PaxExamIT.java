@@ -120,6 +120,14 @@ class PaxExamIT {
     }
 
     @Test
+    void aFileThatTheFeatureOmitsFailsWithItsName() throws Exception {
+        Files.writeString(terminal.home().resolve("src/main/etc/io.ngrid.map-prices.cfg"), "name = prices\n");
+
+        assertThat(terminal.run(BUILD + "-Dkaraf.jdk=\"$NGRID_KARAF_JDK\"\n"))
+                .contains("BUILD FAILURE", "feature.xml has no <configfile> for io.ngrid.map-prices.cfg");
+    }
+
+    @Test
     void aJdkThatIsTooNewFailsWithAdvice() throws Exception {
         assumeTrue(Runtime.version().feature() > 23, "needs JDK 24 or later");
 
