@@ -552,8 +552,11 @@ class FactoryTest extends LinksFixture {
                 .openSender(name)
                 .send(org.apache.qpid.protonj2.client.Message.create(nested))
                 .awaitAccepted();
-        assertThat(next(consumer(open(Session.AUTO_ACKNOWLEDGE))).getBody(Object.class))
-                .isEqualTo(nested);
+        Message received = next(consumer(open(Session.AUTO_ACKNOWLEDGE)));
+        assertThat(received.getBody(Object.class)).isEqualTo(nested);
+        FutureTask<Object> onAnotherThread = new FutureTask<>(() -> received.getBody(Object.class));
+        new Thread(onAnotherThread).start();
+        assertThat(onAnotherThread.get()).isEqualTo(nested);
     }
 
     @Test

@@ -32,6 +32,7 @@ final class AmqpMessages {
             List<Object> body = new ArrayList<>();
             ReadableBuffer buffer = ReadableBuffer.ByteBufferReader.wrap(encoded);
             DecoderImpl decoder = AmqpCodec.getDecoder();
+            decoder.setMaxDecodeDepth(consumer.getMaxDecodeDepth());
             decoder.setBuffer(buffer);
             while (buffer.hasRemaining()) {
                 Object section = decoder.readObject();

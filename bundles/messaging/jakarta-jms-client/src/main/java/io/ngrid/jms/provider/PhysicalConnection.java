@@ -17,7 +17,6 @@ import org.apache.qpid.jms.provider.ProviderException;
 import org.apache.qpid.jms.provider.ProviderFutureFactory;
 import org.apache.qpid.jms.provider.WrappedAsyncResult;
 import org.apache.qpid.jms.provider.amqp.AmqpProvider;
-import org.apache.qpid.jms.provider.amqp.message.AmqpCodec;
 import org.apache.qpid.jms.transports.TransportOptions;
 import org.apache.qpid.jms.transports.netty.NettyTcpTransport;
 import org.apache.qpid.proton.amqp.transport.ConnectionError;
@@ -29,7 +28,7 @@ final class PhysicalConnection extends AmqpProvider {
     /** An orderly close has been answered before {@link #close}, so that method would only wait for a silent server. */
     private static final long FINAL_CLOSE_MILLIS = 100;
 
-    /** A server accepts 100 levels within a section. Proton-J refuses more than 32 by default. */
+    /** A server accepts 100 levels within a section. Qpid JMS refuses more than 32 by default. */
     private static final int MAX_NESTING = 256;
 
     private static final class Socket extends NettyTcpTransport {
@@ -84,6 +83,7 @@ final class PhysicalConnection extends AmqpProvider {
     private PhysicalConnection(URI server, Socket socket, ProviderFutureFactory futures) {
         super(server, socket, futures);
         this.socket = socket;
+        setMaxDecodeDepth(MAX_NESTING);
     }
 
     /** @param server has the name against which a certificate is verified */
@@ -98,11 +98,6 @@ final class PhysicalConnection extends AmqpProvider {
         scheduleExecuteAndPump(() -> socket.runWithOneFlush(task));
     }
 
-    /** Configures the current thread's decoder. */
-    static void allowNesting() {
-        AmqpCodec.getDecoder().setMaxDecodeDepth(MAX_NESTING);
-    }
-
     /** The failover provider calls this again after the {@link Dialer}. */
     @Override
     public void connect(JmsConnectionInfo info) throws ProviderException {
@@ -110,7 +105,6 @@ final class PhysicalConnection extends AmqpProvider {
             super.connect(info);
             loggedIn = true;
             resizesBuffers = info.getPrefetchPolicy() instanceof DefaultPrefetch;
-            scheduleExecuteAndPump(PhysicalConnection::allowNesting);
         }
     }
 

@@ -8,7 +8,6 @@ import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsObjectMessage;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.apache.qpid.jms.policy.JmsDefaultRedeliveryPolicy;
-import org.apache.qpid.jms.provider.amqp.message.AmqpJmsObjectMessageFacade;
 import org.apache.qpid.proton.amqp.Symbol;
 import org.apache.qpid.proton.engine.Delivery;
 import org.jspecify.annotations.Nullable;
@@ -115,9 +114,6 @@ final class Prefetched extends JmsInboundMessageDispatch {
     }
 
     private @Nullable Skip checkBody() {
-        if (getMessage().getFacade() instanceof AmqpJmsObjectMessageFacade body && body.isAmqpTypedEncoding()) {
-            PhysicalConnection.allowNesting(); // such a body is decoded again whenever it is read
-        }
         try {
             return isUnreadable() ? Skip.UNREADABLE : null;
         } catch (RuntimeException | Error e) {
