@@ -1,8 +1,8 @@
 // Holds the session, selects the view for the address, and refreshes it.
 import { asApiError, endSession, monitor, sessions } from "./core/api.js";
 import { render, visible } from "./core/dom.js";
-import { dropStrayClick } from "./core/double-click.js";
 import { count, sentence } from "./core/format.js";
+import { dropRepeatedEnter, dropStrayClick } from "./core/repeats.js";
 import { Resource } from "./core/resource.js";
 import { link, page } from "./core/route.js";
 import { theme } from "./core/theme.js";
@@ -163,6 +163,7 @@ function focusFilter(event) {
 
 addEventListener("hashchange", navigate);
 addEventListener("keydown", focusFilter);
+addEventListener("keydown", dropRepeatedEnter, { capture: true });
 addEventListener("mousedown", dropStrayClick, { capture: true });
 addEventListener("click", dropStrayClick, { capture: true });
 document.addEventListener("visibilitychange", refresh);

@@ -8,6 +8,12 @@ const operated = new WeakSet();
 addEventListener("click", () => document.activeElement && operated.add(document.activeElement), { capture: true });
 
 /**
+ * Notes that a button's action was cancelled, so that its disappearance is no longer the user's doing.
+ * @param {Element | null} control
+ */
+export const forgetAction = (control) => void (control && operated.delete(control));
+
+/**
  * Notes the position of the focus.
  * @returns {() => void} restores the focus if it has been lost since
  */

@@ -13,3 +13,11 @@ export function dropStrayClick(event) {
   event.preventDefault();
   event.stopPropagation();
 }
+
+/**
+ * Drops the repetitions of a held Enter key. After an action, the focus is on another button, which they would operate.
+ * @param {KeyboardEvent} event
+ */
+export function dropRepeatedEnter(event) {
+  if (event.repeat && event.key === "Enter" && !(event.target instanceof HTMLTextAreaElement)) event.preventDefault();
+}

@@ -31,7 +31,7 @@ export class Search {
   causes;
   offset = 0;
   closed = false;
-  /** Whether the first results have arrived. */
+  /** Whether the results of the current page are complete. */
   reported = false;
 
   #following = false;
@@ -120,7 +120,7 @@ export class Search {
       (this.matches.data?.found ?? 0) < expected && this.turnTo(this.offset),
       !this.running && matches > 0 && this.causes.load(() => get("search/causes", { search: id })),
     ]);
-    this.reported = true;
+    this.reported ||= !this.running || matches >= this.offset + MATCHES_PER_PAGE;
     this.#redraw();
   }
 

@@ -1,6 +1,6 @@
 import { asApiError } from "../core/api.js";
 import { h, render } from "../core/dom.js";
-import { keepFocus } from "../core/focus.js";
+import { forgetAction, keepFocus } from "../core/focus.js";
 import { sentence } from "../core/format.js";
 import { button, notice } from "./widgets.js";
 
@@ -128,8 +128,10 @@ export async function perform(context, title, run) {
  * @param {Question} question
  */
 export function ask(context, { title, text, fields = [], confirm, danger, run }) {
+  const opener = document.activeElement;
   const dialog = createDialog(title);
   let pending = false;
+  dialog.addEventListener("close", () => pending || forgetAction(opener));
 
   /** @param {SubmitEvent & {target: HTMLFormElement}} event */
   async function submit(event) {

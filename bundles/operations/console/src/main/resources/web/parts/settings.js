@@ -57,7 +57,11 @@ export function settingsPanel(context, kind) {
     const latest = resource.data?.settings ?? current;
     for (const [key, value] of Object.entries(latest)) {
       const control = dialog?.querySelector("form")?.[key];
-      if (control && control.value === current[key] && value !== current[key]) control.value = value;
+      if (!control || control.value !== current[key] || value === current[key]) continue;
+      // The user may be about to type over the selected value.
+      const selected = control === document.activeElement && control.selectionStart !== control.selectionEnd;
+      control.value = value;
+      if (selected) control.select();
     }
     current = latest;
     context.redraw();

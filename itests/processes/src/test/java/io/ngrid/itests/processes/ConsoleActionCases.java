@@ -29,6 +29,31 @@ abstract class ConsoleActionCases extends ConsoleCases {
     }
 
     @Test
+    void aHeldEnterKeyDoesNotOperateTheButtonThatGetsTheFocus() {
+        create("held-enter").post("queue/pause", "queue", "held-enter");
+        open("manager", "/queues/held-enter");
+        page.press("Resume");
+        page.hasFocus("Pause");
+
+        page.repeatEnter();
+
+        assertThat(page.texts("dialog")).isEmpty();
+    }
+
+    @Test
+    void aCancelledActionDoesNotPutAnotherButtonUnderTheKeyboard() {
+        ConsoleClient api = create("focus-cancelled");
+        open("manager", "/queues/focus-cancelled");
+        page.press("Pause");
+        page.press("Cancel");
+        page.hasFocus("Pause");
+
+        api.post("queue/pause", "queue", "focus-cancelled");
+
+        page.lists(".heading :focus > button", "Offer", "Resume", "Purge");
+    }
+
+    @Test
     void anotherOperatorsChangeDoesNotPutAnotherButtonUnderTheKeyboard() {
         ConsoleClient api = create("focus-other");
         open("manager", "/queues/focus-other");

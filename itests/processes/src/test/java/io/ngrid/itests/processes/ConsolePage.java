@@ -74,6 +74,23 @@ record ConsolePage(ChromeDriver browser) {
         control(name).sendKeys(Keys.ENTER);
     }
 
+    /** Sends one repetition of a held Enter key to whatever has the focus. */
+    void repeatEnter() {
+        browser.executeCdpCommand(
+                "Input.dispatchKeyEvent",
+                Map.of(
+                        "type",
+                        "keyDown",
+                        "key",
+                        "Enter",
+                        "text",
+                        "\r",
+                        "windowsVirtualKeyCode",
+                        13,
+                        "autoRepeat",
+                        true));
+    }
+
     /** Sends the second click of a double click to the position of an element, whatever covers it. */
     void clickAgain(WebElement element) {
         Object x = script("const box = arguments[0].getBoundingClientRect(); return box.x + 5", element);
