@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The state, listeners and shutdown of a node. */
 class NodeTest extends Contract {
-    @Case(node = "id() cluster() state() canServe() reason() leader() epoch() members() featureLevel()")
+    @Case(node = "id() cluster() clusterId() state() canServe() reason() leader() epoch() members() featureLevel()")
     void gettersAgreeWithThoseOfAPeer() {
         await().untilAsserted(() -> {
             assertThat(node.canServe()).isTrue();
