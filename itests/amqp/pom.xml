@@ -76,7 +76,7 @@
     <dependency>
       <groupId>org.apache.activemq.tooling</groupId>
       <artifactId>activemq-joram-jms-tests</artifactId>
-      <version>${activemq.version}</version>
+      <version>6.2.8</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
