@@ -62,7 +62,7 @@ export function elementSearch(context) {
   /** @type {(search: Search) => Child} */
   function results(search) {
     const { status, error, change, running } = search;
-    const again = button("Search again", () => start(search), { kind: "quiet", icon: "reload" });
+    const again = button("Search again", start, { kind: "quiet", icon: "reload" });
     if (!status) {
       return error
         ? empty("The search did not start", [sentence(error.message), button("Try again", start)])

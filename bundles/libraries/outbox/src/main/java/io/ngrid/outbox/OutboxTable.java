@@ -124,7 +124,7 @@ final class OutboxTable {
         try (RelayConnection connection = RelayConnection.open(dataSource);
                 ResultSet result = connection
                         .statement()
-                        .executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at)," + " MIN(CASE WHEN " + isLeft
+                        .executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at), MIN(CASE WHEN " + isLeft
                                 + " THEN cluster_id END) FROM ngrid_outbox o")) {
             result.next();
             return new Totals(result.getLong(1), result.getLong(2), result.getLong(3), result.getString(4));

@@ -74,6 +74,14 @@ record ConsolePage(ChromeDriver browser) {
         control(name).sendKeys(Keys.ENTER);
     }
 
+    /** The queues of other cases cause findings as they age, which can push this one out of the overview's first five. */
+    void showsFinding(String summary) {
+        eventually(summary).untilAsserted(() -> {
+            script("[...document.querySelectorAll('button')].find(b => /^Show \\d+ more$/.test(b.innerText))?.click()");
+            assertThat(texts(".finding strong")).anyMatch(text -> text.contains(summary));
+        });
+    }
+
     /** Sends one repetition of a held Enter key to whatever has the focus. */
     void repeatEnter() {
         browser.executeCdpCommand(

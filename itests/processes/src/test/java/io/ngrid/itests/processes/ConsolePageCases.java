@@ -306,7 +306,7 @@ abstract class ConsolePageCases {
             open("manager", "/queues/" + Planter.QUEUE);
             page.lists(COUNTS, "0", "1", "0", "1", "5");
             page.click("Overview");
-            page.shows(".finding", "Queue page-planted has 5 dead letters");
+            page.showsFinding("Queue page-planted has 5 dead letters");
             page.click("View dead letters");
             page.shows("[aria-label=Elements]", Planter.REASON);
             page.click("dead-2");

@@ -127,7 +127,7 @@ abstract class ConsoleSearchCases extends ConsoleCases {
             page.shows("dialog", "payment-1", "Last error", "the bank is closed");
 
             page.go("/");
-            page.shows(".finding", "Queue page-blocked has 2 blocked elements");
+            page.showsFinding("Queue page-blocked has 2 blocked elements");
             eventually("the title counts the findings")
                     .untilAsserted(() -> assertThat(page.browser().getTitle())
                             .startsWith("("
