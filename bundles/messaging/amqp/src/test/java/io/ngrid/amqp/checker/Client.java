@@ -42,6 +42,8 @@ enum Client {
         GROWING_PREFETCH,
         /** An interrupt, an {@code Error} or a close from another thread can lose messages, which no server can prevent. */
         FRAGILE_CALLS,
+        /** If a subscriber closes before its commit, the session's next one may get the closing link, and then fails or hangs. */
+        REUSED_LINK,
         /** It connects only to the server of its own process, so it expects no silence, and soon gives up a new connection. */
         LOCAL_SERVER
     }

@@ -54,13 +54,14 @@ class EveryFrameTest extends ClusterFixture {
         });
         assertThat(frames).hasPositiveValue();
 
-        List<Scenario> scenarios = new ArrayList<>();
+        // The scenarios of a run are concurrent. With all kinds together, two processors would miss their timeouts.
         for (Cut.Kind kind : List.of(Cut.Kind.BEFORE, Cut.Kind.AFTER, Cut.Kind.SILENCE)) {
+            List<Scenario> scenarios = new ArrayList<>();
             for (int number = 1; number <= frames.get(); number++) {
                 scenarios.add(scenario.apply(List.of(new Cut(Frame.Filter.ANY, number, kind))));
             }
+            checker.run(scenarios, Plant.NONE);
         }
-        checker.run(scenarios, Plant.NONE);
         checker.verify();
     }
 }

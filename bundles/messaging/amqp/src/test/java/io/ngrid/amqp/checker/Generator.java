@@ -60,6 +60,9 @@ final class Generator {
         Source source = dice.percent(65)
                 ? Source.QUEUE
                 : mayHaveClientId && dice.percent(60) ? Source.SUBSCRIPTION : Source.SHARED_SUBSCRIPTION;
+        if (consuming.closesEarly() && client.has(Difference.REUSED_LINK)) {
+            source = Source.QUEUE;
+        }
         Sending sending = new Sending(
                 dice.oneOf(0, 0, 1, 4),
                 dice.percent(10),
