@@ -15,7 +15,8 @@
   <description>Tests of the AMQP server with other projects' clients and suites</description>
 
   <properties>
-    <activemq.version>6.4.1</activemq.version>
+    <!-- Later versions lack the Joram tests, and a faulty conversion that ngrid-move-backlog must detect. -->
+    <activemq.version>6.2.8</activemq.version>
     <activemq5.version>5.19.8</activemq5.version>
     <amqp-spring.version>7.1.1</amqp-spring.version>
     <artemis.version>2.58.0</artemis.version>
@@ -76,7 +77,7 @@
     <dependency>
       <groupId>org.apache.activemq.tooling</groupId>
       <artifactId>activemq-joram-jms-tests</artifactId>
-      <version>6.2.8</version>
+      <version>${activemq.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

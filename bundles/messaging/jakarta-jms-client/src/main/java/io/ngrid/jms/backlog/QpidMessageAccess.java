@@ -40,6 +40,16 @@ final class QpidMessageAccess {
             public AmqpConnection getConnection() {
                 return connection;
             }
+
+            @Override
+            public int getMaxDecodeDepth() {
+                return connection.getMaxDecodeDepth();
+            }
+
+            @Override
+            public int getZeroWidthArrayElementLimit() {
+                return connection.getZeroWidthArrayElementLimit();
+            }
         };
     }
 
