@@ -38,7 +38,7 @@ class ManualTest {
 
         String pom = Files.readString(Path.of("pom.xml"));
         assertThat(Example.page(Example.DATA_SECTIONS))
-                .contains("spring-boot-starter-amqp:" + pom.replaceAll("(?s).*<amqp-boot.version>([^<]+).*", "$1`"))
+                .contains("spring-boot-starter-amqp:" + pom.replaceAll("(?s).*<spring-boot.version>([^<]+).*", "$1`"))
                 .contains("vertx-amqp-client:" + pom.replaceAll("(?s).*<vertx.version>([^<]+).*", "$1`"));
 
         String rhea = Files.readString(Path.of("package.json")).replaceAll("(?s).*\"rhea\": \"([^\"]+)\".*", "$1");
