@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @since 1.12
  */
 public final class Outboxes {
-    /** The map in which the outboxes record the last batch of each table. */
+    /** The map in which the outboxes record the last batch of each table, and the IDs that the cluster has had. */
     public static final String MAP = "ngrid.outbox";
 
     /**
