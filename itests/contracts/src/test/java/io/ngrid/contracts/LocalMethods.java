@@ -9,7 +9,7 @@ final class LocalMethods {
     /** They report what their node knows, so their results can be outdated. */
     static final Set<String> READS = union(
             Api.NODE.signatures("""
-                    state() canServe() reason() leader() epoch() members() featureLevel()
+                    clusterId() state() canServe() reason() leader() epoch() members() featureLevel()
                     queues() topics() maps() queueSettings(String) mapSettings(String)"""), Api.TOPIC.signatures("subscriptions()"), Api.MAP.signatures("getLocal(Object)"));
 
     /** They start something that waits for the cluster in the background, or do not depend on it. */
