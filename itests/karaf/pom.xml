@@ -233,6 +233,8 @@
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
+          <!-- Failsafe would take a suite's tag for a category of JUnit 4. Without the attribute, it would still read the property groups. -->
+          <groups combine.self="override"/>
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>${ngrid.test.excludedClasses}</exclude>
@@ -275,6 +277,17 @@
       <properties>
         <ngrid.test.excludedClasses>**/ShortAssemblyIT.java</ngrid.test.excludedClasses>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <failIfNoTests>true</failIfNoTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>full</id>

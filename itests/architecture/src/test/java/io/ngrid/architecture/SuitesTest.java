@@ -102,7 +102,7 @@ class SuitesTest {
                 .isEqualTo(Map.of(
                         "pom.xml", 16,
                         "itests/camel/pom.xml", 4,
-                        "itests/karaf/pom.xml", 2,
+                        "itests/karaf/pom.xml", 3,
                         "itests/processes/pom.xml", 2));
     }
 
@@ -132,6 +132,7 @@ class SuitesTest {
 
         assertThat(values(property, pom)).containsExactly(notInGate, "**/*IT.java", notInHosts, notInHosts);
         assertThat(values("exclude", pom)).containsExactly("**/*$*", "${" + property + "}");
+        assertThat(values("failIfNoTests", profile(pom, "suite-hosts"))).containsExactly("true");
         assertThat(Manual.files("itests/karaf/.*IT\\.java"))
                 .map(file -> "**/" + file.getFileName())
                 .containsExactlyInAnyOrder((notInGate + "," + notInHosts).split(","));
