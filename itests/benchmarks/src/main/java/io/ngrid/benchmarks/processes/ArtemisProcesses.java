@@ -32,7 +32,10 @@ public final class ArtemisProcesses extends Nodes {
     }
 
     private void startServer(String role, int port, int otherPort) throws IOException {
-        startJvm(role, options(role, HEAP_MIB), "artemis", role, directory().resolve(role), port, otherPort);
+        List<String> options = options(role, HEAP_MIB);
+        // The NIO journal frees its buffers through Netty's use of Unsafe, which is off by default from Java 25.
+        options.add("-Dio.netty.noUnsafe=false");
+        startJvm(role, options, "artemis", role, directory().resolve(role), port, otherPort);
     }
 
     private boolean isReplicated() {
