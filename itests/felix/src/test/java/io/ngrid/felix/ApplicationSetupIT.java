@@ -2,11 +2,11 @@ package io.ngrid.felix;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.felix.app.Shop;
 import io.ngrid.testkit.Observes;
+import io.ngrid.testkit.SoftReferences;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -175,15 +175,9 @@ class ApplicationSetupIT {
             await("the old class loader of " + name + " is collected")
                     .atMost(Container.TIMEOUT)
                     .until(() -> {
-                        clearSoftReferences();
+                        SoftReferences.clear();
                         return old.get() == null;
                     });
         }
-    }
-
-    /** Newer JDKs refer to some classes softly. Only a lack of memory clears those references. */
-    private static void clearSoftReferences() {
-        assertThatThrownBy(() -> assertThat(new long[Integer.MAX_VALUE - 8]).isNull())
-                .isInstanceOf(OutOfMemoryError.class);
     }
 }

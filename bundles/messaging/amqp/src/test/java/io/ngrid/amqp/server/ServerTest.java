@@ -8,6 +8,7 @@ import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.api.ClientGateway;
 import io.ngrid.api.NGridNode;
+import io.ngrid.testkit.SoftReferences;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
@@ -77,9 +78,7 @@ class ServerTest {
                     .isEqualTo(new Other("a"))
                     .hasSameHashCodeAs(new Other("a"))
                     .hasToString("Other[value=a]");
-            // Newer JDKs keep it softly, if it has a separate loader. Only a lack of memory clears that reference.
-            assertThatThrownBy(() -> assertThat(new long[Integer.MAX_VALUE - 8]).isNull())
-                    .isInstanceOf(OutOfMemoryError.class);
+            SoftReferences.clear();
             await().atMost(Timeouts.HANG).until(() -> {
                 System.gc();
                 return loader.get() == null;
