@@ -17,10 +17,7 @@ import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.markers.Marker;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/**
- * Draws NGrid's throughput relative to other products. The ratios pass through a file, so that the rows of a partial run can replace those
- * of an earlier one.
- */
+/** Draws NGrid's throughput relative to other products. The ratios pass through a file, so that a plot can be drawn again without a run. */
 public final class RatioPlot {
     private static final String HEADING = "row\tsystem\tmedian\tlowest\thighest";
 
