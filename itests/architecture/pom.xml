@@ -83,7 +83,12 @@
       <artifactId>ngrid-tracing</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only orders the build: StableBundlesTest reads its classes. -->
+    <!-- These two only order the build: StableBundlesTest reads their classes. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-kryo</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-opentelemetry</artifactId>
