@@ -5,7 +5,7 @@
 
   <groupId>io.ngrid</groupId>
   <artifactId>ngrid-parent</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
   <packaging>pom</packaging>
 
   <name>NGrid</name>
@@ -39,11 +39,11 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The bundles that consumers import are versioned separately, because a new api jar restarts every consumer. -->
-    <ngrid.api.version>1.12.0</ngrid.api.version>
-    <ngrid.services.version>1.12.0</ngrid.services.version>
-    <ngrid.jms.version>1.12.0</ngrid.jms.version>
-    <ngrid.camel.version>1.12.0</ngrid.camel.version>
-    <ngrid.outbox.version>1.12.0</ngrid.outbox.version>
+    <ngrid.api.version>1.13.0</ngrid.api.version>
+    <ngrid.services.version>1.13.0</ngrid.services.version>
+    <ngrid.jms.version>1.13.0</ngrid.jms.version>
+    <ngrid.camel.version>1.13.0</ngrid.camel.version>
+    <ngrid.outbox.version>1.13.0</ngrid.outbox.version>
     <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
 
     <!-- Runtime -->

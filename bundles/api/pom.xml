@@ -6,11 +6,11 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-bundles</artifactId>
-    <version>1.12.0</version>
+    <version>1.13.0</version>
   </parent>
 
   <artifactId>ngrid-api</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
 
   <name>NGrid :: API</name>
   <description>The public API: queues, maps, node, codecs and exceptions</description>

@@ -6,11 +6,11 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-bundles</artifactId>
-    <version>1.12.0</version>
+    <version>1.13.0</version>
   </parent>
 
   <artifactId>ngrid-services</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
 
   <name>NGrid :: Services</name>
   <description>Registers the DistributedQueue and DistributedMap services</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-bundles</artifactId>
-    <version>1.12.0</version>
+    <version>1.13.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

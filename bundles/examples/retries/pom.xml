@@ -31,7 +31,7 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-bom</artifactId>
-        <version>1.12.0</version>
+        <version>1.13.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

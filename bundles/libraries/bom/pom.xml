@@ -6,7 +6,7 @@
   <!-- No parent, because an import would also impose the parent's versions of other libraries. -->
   <groupId>io.ngrid</groupId>
   <artifactId>ngrid-bom</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
   <packaging>pom</packaging>
 
   <name>NGrid :: BOM</name>
@@ -17,7 +17,7 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-api</artifactId>
-        <version>1.12.0</version>
+        <version>1.13.0</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
@@ -32,12 +32,12 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-camel</artifactId>
-        <version>1.12.0</version>
+        <version>1.13.0</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-outbox</artifactId>
-        <version>1.12.0</version>
+        <version>1.13.0</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
@@ -83,7 +83,7 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-services</artifactId>
-        <version>1.12.0</version>
+        <version>1.13.0</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>

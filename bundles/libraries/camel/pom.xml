@@ -6,12 +6,12 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-bundles</artifactId>
-    <version>1.12.0</version>
+    <version>1.13.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ngrid-camel</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
 
   <name>NGrid :: Camel</name>
   <description>A cluster service and an idempotent repository for Camel 3 and 4</description>

@@ -6,12 +6,12 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-bundles</artifactId>
-    <version>1.12.0</version>
+    <version>1.13.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ngrid-outbox</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
 
   <name>NGrid :: Outbox</name>
   <description>Offers and publications within JDBC transactions</description>

@@ -6,12 +6,12 @@
   <parent>
     <groupId>io.ngrid</groupId>
     <artifactId>ngrid-bundles</artifactId>
-    <version>1.12.0</version>
+    <version>1.13.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ngrid-jakarta-jms</artifactId>
-  <version>1.12.0</version>
+  <version>1.13.0</version>
 
   <name>NGrid :: Jakarta JMS</name>
   <description>A pooled jakarta.jms.ConnectionFactory for the node of a Karaf container</description>
