@@ -55,6 +55,7 @@
       <modules>
         <module>simulation</module>
         <module>architecture</module>
+        <module>operations</module>
         <module>contracts</module>
         <module>felix</module>
         <module>amqp</module>

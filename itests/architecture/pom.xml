@@ -12,7 +12,7 @@
   <artifactId>ngrid-architecture</artifactId>
 
   <name>NGrid :: Integration tests :: Architecture</name>
-  <description>Checks the dependencies between bundles, the manual against the code, and the effects of each role</description>
+  <description>Checks the dependencies between bundles, and the manual against the code. It starts no node</description>
 
   <properties>
     <!-- Many of these tests use Karaf's shell, which fails on Java 24 and later. -->
@@ -221,4 +221,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- The module operations uses these. -->
+              <includes>
+                <include>**/Manual.class</include>
+                <include>**/Manual$*.class</include>
+                <include>**/ObservationsTest*.class</include>
+                <include>**/OperationsTest*.class</include>
+                <include>**/OperatorShell*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

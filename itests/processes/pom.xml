@@ -10,9 +10,16 @@
   </parent>
 
   <artifactId>ngrid-processes</artifactId>
+  <packaging>pom</packaging>
 
   <name>NGrid :: Integration tests :: Processes</name>
-  <description>Tests with nodes in separate processes</description>
+  <description>Tests with nodes in separate processes, in one module per suite</description>
+
+  <modules>
+    <module>harness</module>
+    <module>artifacts</module>
+    <module>upgrade</module>
+  </modules>
 
   <properties>
     <!-- These tests spend much of their time waiting for timeouts and leases. -->
@@ -20,7 +27,8 @@
     <!-- Compiling takes much of the time of these short-lived processes, so they inline only trivial methods. -->
     <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
     <karaf.oldest.version>4.4.0</karaf.oldest.version>
-    <felix.downloads>${project.build.directory}/stock/downloads/org/apache/felix</felix.downloads>
+    <!-- The harness unpacks the stock Karafs here, for all modules. -->
+    <ngrid.stock>${project.basedir}/../harness/target/stock</ngrid.stock>
     <!-- Only the gate and the suites need the stock Karafs and the libraries that are installed into them. -->
     <ngrid.slowFixtures.phase>none</ngrid.slowFixtures.phase>
   </properties>
@@ -44,19 +52,6 @@
       <artifactId>ngrid-features</artifactId>
       <version>${project.version}</version>
       <type>kar</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.karaf</groupId>
-      <artifactId>apache-karaf</artifactId>
-      <version>${karaf.version}</version>
-      <type>tar.gz</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -91,18 +86,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>${h2.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <version>${postgresql.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-testkit</artifactId>
       <scope>test</scope>
@@ -122,12 +105,6 @@
       <groupId>org.apache.qpid</groupId>
       <artifactId>qpid-jms-client</artifactId>
       <version>${qpid-jms.jakarta.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- For the bundle of NeighboursIT. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- For the bundles that the tests build. -->
@@ -154,12 +131,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>1.1.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
       <scope>test</scope>
@@ -167,12 +138,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <version>4.55.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -190,480 +155,66 @@
               <goal>properties</goal>
             </goals>
           </execution>
-          <!-- The libraries that the bundles of release 1.11.0 embed, and that its fixtures omit. These versions never change. -->
-          <execution>
-            <id>level-14-libraries</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/level-14-libraries/lib</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.2.22.Final</version></artifactItem>
-                <artifactItem><groupId>io.vavr</groupId><artifactId>vavr</artifactId><version>1.0.1</version></artifactItem>
-                <artifactItem><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.23.1</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.23.1</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>2.23.1</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>2.23.1</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-config</artifactId><version>1.10.0</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.10.0</version></artifactItem>
-                <artifactItem><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>1.10.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.qpid</groupId><artifactId>protonj2</artifactId><version>1.5.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.qpid</groupId><artifactId>proton-j</artifactId><version>0.35.0</version></artifactItem>
-                <artifactItem><groupId>org.apache.qpid</groupId><artifactId>qpid-jms-client</artifactId><version>2.10.0</version></artifactItem>
-                <artifactItem><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>3.2.6</version></artifactItem>
-                <artifactItem><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>2.13.1</version></artifactItem>
-                <artifactItem><groupId>org.apache.qpid</groupId><artifactId>qpid-jms-client</artifactId><version>1.16.0</version>
-                  <outputDirectory>${project.build.directory}/level-14-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>2.0.9</version>
-                  <outputDirectory>${project.build.directory}/level-14-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>2.12.0</version>
-                  <outputDirectory>${project.build.directory}/level-14-libraries/ngrid-jms/lib</outputDirectory></artifactItem>
-                <artifactItem><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><version>3.1.0</version>
-                  <outputDirectory>${project.build.directory}/level-14-libraries</outputDirectory><destFileName>jakarta.jms-api-3.1.0.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.apache.geronimo.specs</groupId><artifactId>geronimo-jms_2.0_spec</artifactId><version>1.0-alpha-2</version>
-                  <outputDirectory>${project.build.directory}/level-14-libraries</outputDirectory><destFileName>geronimo-jms_2.0_spec-1.0-alpha-2.jar</destFileName></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>neighbour-libraries</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/neighbours/libraries</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.130.Final</version></artifactItem>
-                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.5</version></artifactItem>
-                <artifactItem><groupId>io.vavr</groupId><artifactId>vavr</artifactId><version>0.10.4</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>neighbour-kryo</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/neighbours/kryo</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>5.7.1</version></artifactItem>
-                <artifactItem><groupId>com.esotericsoftware</groupId><artifactId>minlog</artifactId><version>1.3.1</version></artifactItem>
-                <artifactItem><groupId>com.esotericsoftware</groupId><artifactId>reflectasm</artifactId><version>1.11.9</version></artifactItem>
-                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.6</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>oldest-karaf</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifact>org.apache.karaf:apache-karaf:${karaf.oldest.version}:tar.gz</artifact>
-              <outputDirectory>${project.build.directory}/stock</outputDirectory>
-            </configuration>
-          </execution>
-          <!-- See KarafHost.DOWNLOADS. The versions are those in the standard features of the two Karafs. -->
-          <execution>
-            <id>karaf-downloads</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId><version>2.2.0</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.scr/2.2.0</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>1.2.0</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.http.servlet-api/1.2.0</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.jetty</artifactId><version>4.2.0</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.http.jetty/4.2.0</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.jetty</artifactId><version>4.2.2</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.http.jetty/4.2.2</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.whiteboard</artifactId><version>4.0.0</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.http.whiteboard/4.0.0</outputDirectory></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- For TracingIT. -->
-          <execution>
-            <id>opentelemetry</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/opentelemetry</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.34.0</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-common</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-context</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-common</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-logs</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-metrics</artifactId><version>${opentelemetry.version}</version></artifactItem>
-                <artifactItem><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId><version>${opentelemetry.version}</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- For RolesIT. The version is that of Karaf's feature jolokia. -->
-          <execution>
-            <id>jolokia</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifact>org.jolokia:jolokia-osgi:1.7.1</artifact>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <stripVersion>true</stripVersion>
-            </configuration>
-          </execution>
-          <execution>
-            <id>stock-karaf</id>
-            <phase>${ngrid.slowFixtures.phase}</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeGroupIds>org.apache.karaf</includeGroupIds>
-              <includeArtifactIds>apache-karaf</includeArtifactIds>
-              <outputDirectory>${project.build.directory}/stock</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- This order starts the longest classes early, and is the same on every file system. -->
-          <runOrder>alphabetical</runOrder>
-          <environmentVariables>
-            <!-- Scripts, and so Karaf, use this JDK. Plain nodes use that of the tests, on which Karaf may not start. -->
-            <JAVA_HOME>${ngrid.karaf.java.home}</JAVA_HOME>
-            <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
-          </environmentVariables>
-          <systemPropertyVariables>
-            <ngrid.test.excludedTags>${ngrid.test.excludedTags}</ngrid.test.excludedTags>
-            <ngrid.test.processOptions>${ngrid.test.processOptions}</ngrid.test.processOptions>
-            <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
-            <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>
-            <ngrid.oldest.karaf>${project.build.directory}/stock/apache-karaf-${karaf.oldest.version}</ngrid.oldest.karaf>
-            <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>
-            <!-- The SSH client needs it like the server; see assembly-property-edits.xml. -->
-            <sun.nio.ch.internalThreadPoolSize>2</sun.nio.ch.internalThreadPoolSize>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
     </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <!-- This order starts the longest classes early, and is the same on every file system. -->
+            <runOrder>alphabetical</runOrder>
+            <environmentVariables>
+              <!-- Scripts, and so Karaf, use this JDK. Plain nodes use that of the tests, on which Karaf may not start. -->
+              <JAVA_HOME>${ngrid.karaf.java.home}</JAVA_HOME>
+              <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
+            </environmentVariables>
+            <systemPropertyVariables>
+              <ngrid.test.excludedTags>${ngrid.test.excludedTags}</ngrid.test.excludedTags>
+              <ngrid.test.processOptions>${ngrid.test.processOptions}</ngrid.test.processOptions>
+              <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
+              <ngrid.stock.karaf>${ngrid.stock}/apache-karaf-${karaf.version}</ngrid.stock.karaf>
+              <ngrid.oldest.karaf>${ngrid.stock}/apache-karaf-${karaf.oldest.version}</ngrid.oldest.karaf>
+              <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>
+              <!-- The SSH client needs it like the server; see assembly-property-edits.xml. -->
+              <sun.nio.ch.internalThreadPoolSize>2</sun.nio.ch.internalThreadPoolSize>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 
   <profiles>
     <profile>
-      <id>second-jdk</id>
-      <activation>
-        <property>
-          <name>ngrid.test.secondJdk</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- The other tests run plain nodes on the JDK of the build, so these two run only on the second. -->
-                <id>default</id>
-                <configuration>
-                  <excludes>
-                    <exclude>**/PlainNodesIT.java</exclude>
-                    <exclude>**/TlsIT.java</exclude>
-                    <exclude>**/*$*</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>second-jdk</id>
-                <!-- Early, while other modules still run: these two classes would leave a processor idle at the end. -->
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <jvm>${ngrid.test.secondJdk}/bin/java</jvm>
-                  <reportsDirectory>${project.build.directory}/second-jdk-reports</reportsDirectory>
-                  <summaryFile>${project.build.directory}/second-jdk-reports/failsafe-summary.xml</summaryFile>
-                  <includes>
-                    <include>**/PlainNodesIT.java</include>
-                    <include>**/TlsIT.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Only these profiles build the tutorials. -->
-    <profile>
       <id>ci</id>
+      <modules>
+        <module>hosts</module>
+        <module>faults</module>
+        <module>jms</module>
+        <module>manual</module>
+        <module>proof</module>
+        <module>database</module>
+      </modules>
       <properties>
         <ngrid.slowFixtures.phase>pre-integration-test</ngrid.slowFixtures.phase>
       </properties>
-      <dependencies>
-        <!-- Only orders the build: PlainOsgiIT builds a copy offline. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>plain-osgi</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- Only orders the build: ManualTutorialsIT and PaxExamIT build copies offline. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>template</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- These only order the build: FrameworksIT runs them. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-spring-boot-3</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-spring-boot-4</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-quarkus</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-vertx</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- Only orders the build: ManualTutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>billing</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- The same, and OrderInstances runs it. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>orders</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
     </profile>
     <profile>
       <id>full</id>
+      <modules>
+        <module>hosts</module>
+        <module>faults</module>
+        <module>jms</module>
+        <module>manual</module>
+        <module>proof</module>
+        <module>database</module>
+      </modules>
       <properties>
         <ngrid.slowFixtures.phase>pre-integration-test</ngrid.slowFixtures.phase>
       </properties>
-      <dependencies>
-        <!-- Only orders the build: PlainOsgiIT builds a copy offline. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>plain-osgi</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- Only orders the build: ManualTutorialsIT and PaxExamIT build copies offline. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>template</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- These only order the build: FrameworksIT runs them. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-spring-boot-3</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-spring-boot-4</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-quarkus</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>shop-vertx</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- Only orders the build: ManualTutorialsIT builds a copy offline, so this project must have downloaded Spring Boot. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>billing</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <!-- The same, and OrderInstances runs it. -->
-        <dependency>
-          <groupId>com.example</groupId>
-          <artifactId>orders</artifactId>
-          <version>1.0.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -148,7 +148,7 @@ class EtcFilesTest {
     /** Each shipped file with values for its optional keys, so that those are saved in every way too. */
     private static Map<String, String> shippedFiles() throws IOException {
         Path current = Manual.ROOT.resolve("features/src/main/etc");
-        Path old = Manual.ROOT.resolve("itests/processes/src/test/resources/level-10-8116bad9/etc");
+        Path old = Manual.ROOT.resolve("itests/releases/level-10-8116bad9/etc");
         Map<String, String> optional = Map.of(
                 "node", "data.directory = /srv/m\u00FCller\ntls.protocols = TLSv1.3\n",
                 "amqp", "role.b\u00FCro.send = auftr\u00E4ge, voil\u00E0\n",

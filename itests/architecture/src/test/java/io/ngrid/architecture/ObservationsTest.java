@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every event and finding in the manual has a test that sees it on a running node. A test with a made-up status passes even if the
- * product never reaches the code. {@link LiveConditionsTest} checks the metrics directly.
+ * product never reaches the code. {@code LiveConditionsTest} checks the metrics directly.
  */
 class ObservationsTest {
     /** The annotations are read from the sources, because some observing tests are in modules that are built later. */

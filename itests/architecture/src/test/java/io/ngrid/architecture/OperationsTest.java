@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@link Operations} declares every command, MBean operation and route once. {@link RolesTest} checks that the roles are right. */
+/** {@link Operations} declares every command, MBean operation and route once. {@code RolesTest} checks that the roles are right. */
 class OperationsTest {
     static final List<Class<?>> MBEANS = List.of(
             ClusterMXBean.class,

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,8 +101,7 @@ class SuitesTest {
                 .isEqualTo(Map.of(
                         "pom.xml", 16,
                         "itests/camel/pom.xml", 4,
-                        "itests/karaf/pom.xml", 3,
-                        "itests/processes/pom.xml", 2));
+                        "itests/karaf/pom.xml", 3));
     }
 
     @Test
@@ -152,17 +150,8 @@ class SuitesTest {
 
     @Test
     void theTestsOfTheSecondJdkAreInHosts() {
-        String processes = profile(read("itests/processes/pom.xml"), "second-jdk");
-        List<String> moved = values("include", processes);
         List<String> repeated = values("include", profile(read("pom.xml"), "second-jdk"));
 
-        assertThat(values("exclude", processes))
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(moved.stream(), Stream.of("**/*$*")).toList());
-        assertThat(moved)
-                .allSatisfy(name -> assertThat(files("itests/processes/" + name))
-                        .singleElement()
-                        .satisfies(file -> assertThat(read(file)).contains("\n@Tag(\"hosts\")")));
         assertThat(repeated)
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(files("*/src/test/java/" + name)).isNotEmpty());

@@ -35,7 +35,7 @@ import org.osgi.framework.Constants;
 
 /** The versions of the public packages follow their content, so that a bundle resolves only with a release that has what it uses. */
 class PackageVersionsIT {
-    private static final Path FIXTURES = Path.of("../processes/src/test/resources");
+    private static final Path FIXTURES = Path.of("../releases");
     private static final String API = "io.ngrid.api";
 
     @TempDir

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * alone, beside them, and with a node of the last release.
  */
 class ClientLibraryIT {
-    private static final String LAST_RELEASE = "../processes/src/test/resources/level-14-b15f1c1af/jars";
+    private static final String LAST_RELEASE = "../releases/level-14-b15f1c1af/jars";
 
     @TempDir
     Path directory;

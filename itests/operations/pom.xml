@@ -1,0 +1,127 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.ngrid</groupId>
+    <artifactId>ngrid-itests</artifactId>
+    <version>1.13.0</version>
+  </parent>
+
+  <artifactId>ngrid-itests-operations</artifactId>
+
+  <name>NGrid :: Integration tests :: Operations</name>
+  <description>Checks the findings, the roles, the stored values, and the manual's transcripts and examples on nodes in the test's JVM</description>
+
+  <properties>
+    <!-- Many of these tests use Karaf's shell, which fails on Java 24 and later. -->
+    <ngrid.test.jvm>${ngrid.karaf.java.home}/bin/java</ngrid.test.jvm>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-architecture</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-services</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jmx</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testing</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-json</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-management</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-shell</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-metrics</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-console</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-outbox</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-amqp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-jakarta-jms-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.component</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-testlog</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.karaf.shell</groupId>
+      <artifactId>org.apache.karaf.shell.core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.cm</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
