@@ -35,6 +35,7 @@
     <module>operations/management</module>
     <module>operations/shell</module>
     <module>operations/launcher</module>
+    <module>operations/karaf-bridge</module>
     <module>operations/metrics</module>
     <module>operations/console</module>
     <module>messaging/jakarta-jms-client</module>
@@ -231,7 +232,7 @@ Import-Package: ${ngrid-imports}, *
 -snapshot: SNAPSHOT
 -reproducible: true
 -noextraheaders: true
-# Karaf before 4.4.7 does not export every java.* package, and the framework provides them without an import.
+# The framework provides the java.* packages without an import, and Karaf exports only those in its own list.
 -noimportjava: true
 -fixupmessages: "Unused Import-Package instructions*";is:=ignore
 ]]></bnd>

@@ -35,6 +35,9 @@
     <publish group="operations" module="management"/>
     <publish group="operations" module="shell"/>
     <publish group="operations" module="launcher"/>
+    <publish group="operations" module="karaf-bridge"/>
+    <copy file="${repository}/io/ngrid/ngrid-karaf-bridge/${project.version}/ngrid-karaf-bridge-${project.version}.jar"
+          tofile="${project.build.directory}/ngrid-karaf-bridge.jar" overwrite="true"/>
     <publish group="operations" module="metrics"/>
     <publish group="codecs" module="json"/>
     <publish group="operations" module="console"/>

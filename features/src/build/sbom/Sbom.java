@@ -199,7 +199,7 @@ public final class Sbom {
             String classifier = group.equals("io.ngrid") ? rest.replaceAll("^-|\\.jar$", "") : "";
             return new Artifact(group, path.get(name), path.get(name + 1), classifier);
         }
-        if (file.equals("ngrid-demo.jar") || file.equals("ngrid-launcher.jar")) {
+        if (List.of("ngrid-demo.jar", "ngrid-launcher.jar", "ngrid-karaf-bridge.jar").contains(file)) {
             return new Artifact("io.ngrid", file.replace(".jar", ""), release);
         }
         return described.stream()
