@@ -25,12 +25,16 @@ final class AccessList {
      * Checks the current user's role.
      *
      * @param command name of the command, without its scope
-     * @throws SecurityException if the container's ACL does not list the command and the user lacks the role
+     * @throws SecurityException if the call has no login, or if the container's ACL does not list the command and the user lacks the role
      */
     static void check(BundleContext context, String command) {
         String role = Operations.roleOfCommand(command).toString();
-        Subject user = CurrentUser.subject();
-        if (user != null && !CurrentUser.hasRole(user, role) && !names(list(context), command)) {
+        Subject user = Subject.current();
+        if (user == null) {
+            throw new SecurityException("ngrid:" + command
+                    + " needs a login, and this call has none; a bundle must run the command inside Subject.callAs");
+        }
+        if (!CurrentUser.hasRole(user, role) && !names(list(context), command)) {
             throw new SecurityException("ngrid:" + command + " needs the role " + role + "; to change that, add "
                     + command + " to etc/" + PID + ".cfg");
         }

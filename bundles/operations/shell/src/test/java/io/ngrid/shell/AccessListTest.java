@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
 import java.security.Principal;
-import java.security.PrivilegedAction;
 import java.util.Hashtable;
 import java.util.Map;
 import javax.security.auth.Subject;
@@ -20,7 +19,7 @@ class AccessListTest {
                 getClass().getClassLoader(), new Class<?>[] {BundleContext.class}, (self, method, args) -> null);
         Subject viewer = new Subject();
         viewer.getPrincipals().add(new RolePrincipal("viewer"));
-        Subject.doAs(viewer, (PrivilegedAction<Object>) () -> {
+        Subject.callAs(viewer, () -> {
             AccessList.check(withoutAcl, "element-list");
             assertThatThrownBy(() -> AccessList.check(withoutAcl, "not-in-the-table"))
                     .hasMessageStartingWith("ngrid:not-in-the-table needs the role admin");
@@ -28,6 +27,13 @@ class AccessListTest {
                     .isInstanceOf(SecurityException.class)
                     .hasMessageStartingWith("ngrid:queue-pause needs the role manager");
         });
+    }
+
+    @Test
+    void aCallWithoutALoginIsRefused() {
+        assertThatThrownBy(() -> AccessList.check(null, "status"))
+                .isInstanceOf(SecurityException.class)
+                .hasMessageStartingWith("ngrid:status needs a login");
     }
 
     private record RolePrincipal(String getName) implements Principal {}

@@ -2,7 +2,6 @@ package io.ngrid.management.installer;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
-import java.security.AccessController;
 import java.util.Arrays;
 import java.util.Objects;
 import javax.management.MBeanInfo;
@@ -30,19 +29,6 @@ public final class AccessLists {
 
     private AccessLists() {}
 
-    /** Returns the login of the current call, if any. Subject.current exists since Java 18, and Subject.getSubject can fail since Java 23. */
-    @SuppressWarnings("removal")
-    public static @Nullable Subject caller() {
-        if (Runtime.version().feature() < 18) {
-            return Subject.getSubject(AccessController.getContext());
-        }
-        try {
-            return (Subject) Subject.class.getMethod("current").invoke(null);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot determine the user of the JMX call", e);
-        }
-    }
-
     /** Like {@link #check}, for the getter of an attribute. */
     public static void checkRead(ObjectName name, MBeanInfo info, String attribute) {
         boolean is = Arrays.stream(info.getAttributes())
@@ -57,12 +43,10 @@ public final class AccessLists {
      */
     public static void check(
             ObjectName name, String operation, @Nullable Object @Nullable [] arguments, String @Nullable [] signature) {
-        Subject caller = caller();
-        // The installer of any release inherits the login of the admin who has started it, who need not be a viewer.
+        Subject caller = Subject.current();
         if (System.getProperty("karaf.etc") == null // plain Java may lack the classes of OSGi
                 || caller == null
-                || caller.getPrincipals().isEmpty()
-                || Thread.currentThread().getName().equals(InstallerActivator.THREAD)) {
+                || caller.getPrincipals().isEmpty()) {
             return;
         }
         Bundle own = FrameworkUtil.getBundle(AccessLists.class);

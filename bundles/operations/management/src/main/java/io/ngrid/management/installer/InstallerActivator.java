@@ -9,9 +9,6 @@ import org.osgi.framework.BundleContext;
 
 /** Runs the saved {@link Plan} while the temporary bundle is active. After a restart of the container, the plan continues. */
 public final class InstallerActivator implements BundleActivator {
-    /** The same in all releases. */
-    static final String THREAD = "ngrid-installer";
-
     private static final long STOP_MILLIS = 5_000;
 
     private volatile @Nullable Thread thread;
@@ -19,7 +16,8 @@ public final class InstallerActivator implements BundleActivator {
     @Override
     public void start(BundleContext context) throws IOException {
         Path directory = Plan.directory(context);
-        Thread started = new Thread(new Installation(context, Plan.read(directory), new Progress(directory)), THREAD);
+        Thread started =
+                new Thread(new Installation(context, Plan.read(directory), new Progress(directory)), "ngrid-installer");
         // Threads that Karaf starts for the installation inherit it, and outlive this bundle.
         started.setContextClassLoader(Bundle.class.getClassLoader());
         started.setDaemon(true);

@@ -1,6 +1,5 @@
 package io.ngrid.management.jmx;
 
-import io.ngrid.management.installer.AccessLists;
 import io.ngrid.spi.view.Actor;
 import java.security.Principal;
 import java.util.Set;
@@ -18,7 +17,7 @@ final class Caller {
     private Caller() {}
 
     static Actor actor() {
-        Subject subject = AccessLists.caller();
+        Subject subject = Subject.current();
         Set<Principal> principals = subject == null ? Set.of() : subject.getPrincipals();
         String user = principals.stream()
                 .filter(principal -> principal instanceof JMXPrincipal
