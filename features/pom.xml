@@ -151,6 +151,11 @@
       <artifactId>ngrid-launcher</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-karaf-bridge</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The verify goal starts from it. -->
     <dependency>
       <groupId>org.apache.karaf.features</groupId>
@@ -246,6 +251,11 @@
                   <classifier>env</classifier>
                 </artifact>
                 <artifact>
+                  <file>src/main/bin/ngrid-java</file>
+                  <type>sh</type>
+                  <classifier>java</classifier>
+                </artifact>
+                <artifact>
                   <file>src/main/bin/ngrid-verify</file>
                   <type>sh</type>
                   <classifier>verify</classifier>
@@ -269,6 +279,11 @@
                   <file>src/main/bin/ngrid-env.bat</file>
                   <type>bat</type>
                   <classifier>env</classifier>
+                </artifact>
+                <artifact>
+                  <file>src/main/bin/ngrid-java.bat</file>
+                  <type>bat</type>
+                  <classifier>java</classifier>
                 </artifact>
                 <artifact>
                   <file>src/main/bin/ngrid-verify.bat</file>
@@ -389,14 +404,15 @@
                     <descriptor>mvn:org.apache.karaf.features/framework/${karaf.version}/xml/features</descriptor>
                     <descriptor>mvn:org.apache.karaf.features/standard/${karaf.version}/xml/features</descriptor>
                     <descriptor>file:${project.build.directory}/feature/feature.xml</descriptor>
-                    <descriptor>file:${project.basedir}/src/build/camel.xml</descriptor>
+                    <descriptor>file:${project.basedir}/src/build/verification.xml</descriptor>
                   </descriptors>
-                  <javase>17</javase>
+                  <javase>21</javase>
                   <framework>
                     <feature>framework</feature>
                     <!-- The features ngrid-metrics and ngrid-console leave the HTTP server to the user. -->
                     <feature>felix-http</feature>
                     <feature>camel-libraries</feature>
+                    <feature>java</feature>
                   </framework>
                   <features>
                     <feature>ngrid*</feature>

@@ -156,7 +156,7 @@
         <artifactId>karaf-maven-plugin</artifactId>
         <configuration>
           <framework>framework</framework>
-          <javase>17</javase>
+          <javase>25</javase>
           <installAllFeaturesByDefault>false</installAllFeaturesByDefault>
           <!-- Not among the boot features as well: the later list wins. -->
           <startupFeatures>
@@ -195,6 +195,10 @@
             <feature>ngrid-outbox</feature>
             <feature>ngrid-tracing</feature>
           </installedFeatures>
+          <!-- Karaf 4.4 lists the execution environments only up to Java 21. The framework does not need this, but the plugin does. -->
+          <config>
+            <eecap-25>${eecap-21}, osgi.ee; osgi.ee=JavaSE; version:List&lt;Version&gt;="22,23,24,25"</eecap-25>
+          </config>
           <!-- By default Karaf lets every user run a command that no access list names. -->
           <system>
             <karaf.secured.command.compulsory.roles>admin</karaf.secured.command.compulsory.roles>

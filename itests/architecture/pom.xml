@@ -14,11 +14,6 @@
   <name>NGrid :: Integration tests :: Architecture</name>
   <description>Checks the dependencies between bundles, and the manual against the code. It starts no node</description>
 
-  <properties>
-    <!-- Many of these tests use Karaf's shell, which fails on Java 24 and later. -->
-    <ngrid.test.jvm>${ngrid.karaf.java.home}/bin/java</ngrid.test.jvm>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

@@ -227,8 +227,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Karaf does not run on every JVM that NGrid runs on. -->
-          <jvm>${ngrid.karaf.java.home}/bin/java</jvm>
           <!-- The container consumes the standard input of the process that starts it. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
@@ -244,6 +242,7 @@
             <karaf.version>${karaf.version}</karaf.version>
             <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
             <ngrid.assembly>${io.ngrid:ngrid-karaf:tar.gz}</ngrid.assembly>
+            <ngrid.karaf.jvmOptions>${ngrid.karaf.jvmOptions}</ngrid.karaf.jvmOptions>
             <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
             <ngrid.karaf>${org.apache.karaf:apache-karaf:tar.gz}</ngrid.karaf>
             <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>

@@ -14,11 +14,6 @@
   <name>NGrid :: Integration tests :: Operations</name>
   <description>Checks the findings, the roles, the stored values, and the manual's transcripts and examples on nodes in the test's JVM</description>
 
-  <properties>
-    <!-- Many of these tests use Karaf's shell, which fails on Java 24 and later. -->
-    <ngrid.test.jvm>${ngrid.karaf.java.home}/bin/java</ngrid.test.jvm>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>
@@ -113,9 +108,11 @@
       <artifactId>ngrid-testlog</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Outside OSGi, the shell of Karaf 4.4 cannot run on Java 25. -->
     <dependency>
       <groupId>org.apache.karaf.shell</groupId>
       <artifactId>org.apache.karaf.shell.core</artifactId>
+      <version>${karaf45.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -26,7 +26,7 @@
     <ngrid.test.slowForks>4</ngrid.test.slowForks>
     <!-- Compiling takes much of the time of these short-lived processes, so they inline only trivial methods. -->
     <ngrid.test.processOptions>-XX:C1MaxInlineSize=8 ${ngrid.test.memoryOptions}</ngrid.test.processOptions>
-    <karaf.oldest.version>4.4.0</karaf.oldest.version>
+    <karaf.oldest.version>4.4.8</karaf.oldest.version>
     <!-- The harness unpacks the stock Karafs here, for all modules. -->
     <ngrid.stock>${project.basedir}/../harness/target/stock</ngrid.stock>
     <!-- Only the gate and the suites need the stock Karafs and the libraries that are installed into them. -->
@@ -167,8 +167,8 @@
             <!-- This order starts the longest classes early, and is the same on every file system. -->
             <runOrder>alphabetical</runOrder>
             <environmentVariables>
-              <!-- Scripts, and so Karaf, use this JDK. Plain nodes use that of the tests, on which Karaf may not start. -->
-              <JAVA_HOME>${ngrid.karaf.java.home}</JAVA_HOME>
+              <!-- Scripts, and so Karaf, use the JDK of the tests. -->
+              <JAVA_HOME>${java.home}</JAVA_HOME>
               <KARAF_OPTS>${ngrid.test.processOptions}</KARAF_OPTS>
             </environmentVariables>
             <systemPropertyVariables>

@@ -264,11 +264,8 @@
 
   <profiles>
     <profile>
-      <!-- Runs the tests named *IT in Karaf: mvn verify -Pkaraf -Dkaraf.jdk=DIRECTORY -->
+      <!-- Runs the tests named *IT in Karaf: mvn verify -Pkaraf -->
       <id>karaf</id>
-      <properties>
-        <karaf.jdk>${java.home}</karaf.jdk>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -308,6 +305,11 @@
                       <version>${ngrid.version}</version>
                       <type>kar</type>
                     </artifactItem>
+                    <artifactItem>
+                      <groupId>io.ngrid</groupId>
+                      <artifactId>ngrid-karaf-bridge</artifactId>
+                      <version>${ngrid.version}</version>
+                    </artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}/exam</outputDirectory>
                 </configuration>
@@ -327,8 +329,6 @@
               </execution>
             </executions>
             <configuration>
-              <!-- Pax Exam starts Karaf with the JDK of the test. -->
-              <jvm>${karaf.jdk}/bin/java</jvm>
               <!-- Pax Exam passes the standard input to Karaf, so Maven needs another channel to the test. -->
               <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -60,12 +60,8 @@
             </goals>
             <configuration>
               <artifactItems>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId><version>2.2.0</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.scr/2.2.0</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>1.2.0</version>
                   <outputDirectory>${felix.downloads}/org.apache.felix.http.servlet-api/1.2.0</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.jetty</artifactId><version>4.2.0</version>
-                  <outputDirectory>${felix.downloads}/org.apache.felix.http.jetty/4.2.0</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.jetty</artifactId><version>4.2.2</version>
                   <outputDirectory>${felix.downloads}/org.apache.felix.http.jetty/4.2.2</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.whiteboard</artifactId><version>4.0.0</version>
@@ -83,6 +79,31 @@
               <includeGroupIds>org.apache.karaf</includeGroupIds>
               <includeArtifactIds>apache-karaf</includeArtifactIds>
               <outputDirectory>${project.build.directory}/stock</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>prepare-for-java-25</id>
+            <phase>${ngrid.slowFixtures.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="bridge" location="${maven.multiModuleProjectDirectory}/features/target/ngrid-karaf-bridge.jar"/>
+                <java jar="${bridge}" fork="true" failonerror="true">
+                  <arg file="${ngrid.stock}/apache-karaf-${karaf.version}"/>
+                </java>
+                <java jar="${bridge}" fork="true" failonerror="true">
+                  <arg file="${ngrid.stock}/apache-karaf-${karaf.oldest.version}"/>
+                </java>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -14,7 +14,7 @@
     </replaceregexp>
     <replaceregexp flags="g" encoding="UTF-8" match="(pax-logging-api)([/\\])[0-9.]+[/\\]\1-[0-9.]+jar"
                    replace="\1\2${pax.logging.version}\2\1-${pax.logging.version}.jar">
-      <fileset dir="${home}/bin" includes="instance*,shell*"/>
+      <fileset dir="${home}/bin" includes="instance*"/>
     </replaceregexp>
 
     <!--
@@ -27,13 +27,32 @@
     <!-- Karaf cuts a message after 500 characters, and the remedy is at the end of NGrid's messages. -->
     <replace file="${home}/etc/org.ops4j.pax.logging.cfg" token="%.-500m" value="%.-4000m" failOnNoReplacements="true"/>
 
+    <!-- Karaf 4.4 needs this jar and these options on Java 25. They are not in bin/setenv, which operators replace with their own. -->
+    <copy file="${module}/../features/target/ngrid-karaf-bridge.jar" todir="${home}/lib/boot" overwrite="true"/>
+    <replace dir="${home}/bin" includes="client,instance,karaf" token="&quot;$${JAVA}&quot; $${JAVA_OPTS}"
+             value="&quot;$${JAVA}&quot; $${JAVA_OPTS} ${ngrid.karaf.jvmOptions}" failOnNoReplacements="true"/>
+    <replace dir="${home}/bin" includes="client.bat,instance.bat,karaf.bat" token="&quot;%JAVA%&quot; %JAVA_OPTS%"
+             value="&quot;%JAVA%&quot; %JAVA_OPTS% ${ngrid.karaf.jvmOptions}" failOnNoReplacements="true"/>
+
+    <!-- This shell runs outside OSGi, where that jar cannot adapt it. -->
+    <delete>
+      <fileset dir="${home}/bin" includes="shell,shell.bat"/>
+    </delete>
+
+    <!-- bin/stop and bin/status run bin/karaf. -->
+    <replace dir="${home}/bin" includes="client,instance,karaf,start" token="&#10;main &quot;$@&quot;"
+             value="&#10;. &quot;$${DIRNAME}/ngrid-java&quot;&#10;require_java&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
+    <replace dir="${home}/bin" includes="client.bat,instance.bat,karaf.bat" token="&#10;:Check_JAVA_END"
+             value="&#10;:Check_JAVA_END&#13;&#10;call &quot;%DIRNAME%ngrid-java.bat&quot;&#13;&#10;if errorlevel 1 exit /b 2"
+             failOnNoReplacements="true"/>
+
     <!-- These scripts start a JVM with the options in bin/setenv, which are meant for the node. -->
     <concat destfile="${home}/bin/inc" append="true">
       <fileset file="${module}/src/build/tool-options.sh"/>
     </concat>
-    <replace dir="${home}/bin" includes="client,instance,karaf,shell" token="&#10;main &quot;$@&quot;"
+    <replace dir="${home}/bin" includes="client,instance,karaf" token="&#10;main &quot;$@&quot;"
              value="&#10;setupToolOptions &quot;$@&quot;&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
-    <chmod dir="${home}/bin" includes="client,instance,karaf,shell" perm="755"/>
+    <chmod dir="${home}/bin" includes="client,instance,karaf" perm="755"/>
 
     <concat destfile="${home}/bin/inc" append="true">
       <fileset file="${module}/src/build/first-start.sh"/>

@@ -22,11 +22,13 @@
     <configfile finalname="${karaf.etc}/org.apache.karaf.command.acl.ngrid.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/command-acl</configfile>
     <!-- A new version replaces the scripts. Where bin is read-only, the system property ngrid.scripts names another directory. -->
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-env" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/env</configfile>
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-java" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/java</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-verify" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/verify</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-export" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/export</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-restore" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/restore</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-tls-init" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/tls-init</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-env.bat" override="true">mvn:io.ngrid/ngrid-features/${project.version}/bat/env</configfile>
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-java.bat" override="true">mvn:io.ngrid/ngrid-features/${project.version}/bat/java</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-verify.bat" override="true">mvn:io.ngrid/ngrid-features/${project.version}/bat/verify</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-export.bat" override="true">mvn:io.ngrid/ngrid-features/${project.version}/bat/export</configfile>
     <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-restore.bat" override="true">mvn:io.ngrid/ngrid-features/${project.version}/bat/restore</configfile>

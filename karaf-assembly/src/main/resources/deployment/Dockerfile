@@ -2,7 +2,7 @@
 #
 #   docker build -f deployment/Dockerfile -t ngrid .
 #
-FROM eclipse-temurin:17-jre-noble AS base
+FROM eclipse-temurin:25-jre-noble AS base
 
 # A trial of the distribution has generated a password. This stage removes it, so that no layer of the image contains it.
 FROM base AS configuration

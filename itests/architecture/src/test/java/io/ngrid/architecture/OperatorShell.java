@@ -9,13 +9,17 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.security.Principal;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.security.auth.Subject;
 import org.apache.felix.gogo.runtime.Token;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.threadio.ThreadIO;
@@ -39,6 +43,8 @@ final class OperatorShell {
         @Override
         public void close() {}
     }
+
+    private record RolePrincipal(String getName) implements Principal {}
 
     private OperatorShell() {}
 
@@ -66,15 +72,15 @@ final class OperatorShell {
     /** @param width the terminal's columns, or 0 for no terminal */
     static String runInTerminal(Management management, String line, int width) throws Exception {
         SessionFactoryImpl factory = new SessionFactoryImpl(new SharedStreams()) {
-            /** Passes words as strings, like the secured commands of a container. */
+            /** Passes words as strings and has a login, like the secured commands of a container. */
             @Override
             protected Function wrap(Command command) {
                 Function function = super.wrap(command);
-                return (session, words) -> function.execute(
+                return (session, words) -> asAdmin(() -> function.execute(
                         session,
                         words.stream()
                                 .<Object>map(word -> word instanceof Token ? word.toString() : word)
-                                .toList());
+                                .toList()));
             }
         };
         factory.register(management);
@@ -112,6 +118,16 @@ final class OperatorShell {
             System.setOut(original);
         }
         return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    private static Object asAdmin(Callable<Object> command) throws Exception {
+        Subject admin = new Subject();
+        Stream.of("viewer", "manager", "admin").map(RolePrincipal::new).forEach(admin.getPrincipals()::add);
+        try {
+            return Subject.callAs(admin, command);
+        } catch (CompletionException e) {
+            throw (Exception) e.getCause();
+        }
     }
 
     /** The names of a command's options, including the inherited ones. */

@@ -23,7 +23,6 @@ public final class Demo {
     private static final String QUEUE = "demo";
     private static final String TARGET = "(ngrid.queue=" + QUEUE + ")";
     private static final int NODES = 3;
-    private static final int NEWEST_JDK = 23;
     private static final long STALL_SECONDS = 60;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -50,11 +49,6 @@ public final class Demo {
         if (List.of(args).contains("--help")) {
             System.out.println(Options.HELP);
             return;
-        }
-        if (Runtime.version().feature() > NEWEST_JDK) {
-            System.err.println("ngrid-demo: Karaf 4.4 does not start on Java "
-                    + Runtime.version().feature() + ". Set JAVA_HOME to a JDK from 17 to " + NEWEST_JDK + ".");
-            System.exit(2);
         }
         Path home = Path.of(System.getProperty("ngrid.home"));
         Options options;

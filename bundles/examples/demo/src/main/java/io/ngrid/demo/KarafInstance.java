@@ -192,7 +192,7 @@ public final class KarafInstance {
     }
 
     /**
-     * Selects a JVM other than the current one, because Karaf does not support every Java version.
+     * Selects a JVM other than the current one for the next start.
      *
      * @param home the JDK directory
      */

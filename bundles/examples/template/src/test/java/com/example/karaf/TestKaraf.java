@@ -9,6 +9,7 @@ import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfi
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.features;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.karafDistributionConfiguration;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.logLevel;
+import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.replaceConfigurationFile;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -27,11 +28,6 @@ final class TestKaraf {
     private TestKaraf() {}
 
     static Option[] options() throws IOException {
-        int java = Runtime.version().feature();
-        if (java > 23) {
-            throw new IllegalStateException("Karaf 4.4 does not start on Java " + java
-                    + ". Install a JDK from 17 to 23, and pass its directory to Maven with -Dkaraf.jdk=DIRECTORY.");
-        }
         requireFilesInFeature();
         Launcher.restrictRmiToLoopback();
         String version = System.getProperty("karaf.version");
@@ -45,6 +41,10 @@ final class TestKaraf {
                     .karafMain(Launcher.class.getName())
                     .unpackDirectory(target("exam").toFile())
                     .useDeployFolder(false),
+            // Karaf 4.4 needs this jar and the first three options below on Java 25.
+            replaceConfigurationFile(
+                    "lib/boot/ngrid-karaf-bridge.jar",
+                    target("exam/ngrid-karaf-bridge-" + ngrid + ".jar").toFile()),
             features("mvn:io.ngrid/ngrid-features/" + ngrid + "/xml/features", "ngrid"),
             features(url("feature/feature.xml"), System.getProperty("feature")),
             mavenBundle("org.awaitility", "awaitility", System.getProperty("awaitility.version")),
@@ -64,6 +64,9 @@ final class TestKaraf {
                     "log4j2.appender.rolling.fileName",
                     target("exam/karaf.log").toString()),
             vmOptions(
+                    "-Djava.security.manager=disallow",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow",
                     "-Xbootclasspath/a:" + target("test-classes"), // for the launcher
                     // Pax Exam does not use bin/karaf, which has options like these.
                     "--patch-module=java.base=lib/endorsed/org.apache.karaf.specs.locator-" + version + ".jar",

@@ -7,6 +7,7 @@ import static org.ops4j.pax.exam.container.remote.RBCRemoteTargetOptions.waitFor
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.configureConsole;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFilePut;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.karafDistributionConfiguration;
+import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.replaceConfigurationFile;
 
 import io.ngrid.testkit.DeskBundle;
 import io.ngrid.testkit.Ports;
@@ -59,7 +60,10 @@ final class Containers {
     /** A stock Apache Karaf. */
     static Option[] stockKaraf(Option[] inherited) {
         return OptionUtils.combine(
-                container("ngrid.karaf", inherited), configureConsole().ignoreRemoteShell());
+                container("ngrid.karaf", inherited),
+                replaceConfigurationFile(
+                        "lib/boot/ngrid-karaf-bridge.jar", new File("../../features/target/ngrid-karaf-bridge.jar")),
+                configureConsole().ignoreRemoteShell());
     }
 
     private static Option[] container(String archive, Option[] inherited) {
@@ -78,6 +82,7 @@ final class Containers {
                 // For Awaitility; the version in KarafTestSupport is too old.
                 mavenBundle("org.hamcrest", "hamcrest").versionAsInProject(),
                 vmOptions("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
+                vmOptions(System.getProperty("ngrid.karaf.jvmOptions").split(" +")),
                 vmOptions(System.getProperty("ngrid.test.processOptions").split(" +")),
                 // On a busy machine, a restart of the node can take longer than the default timeout.
                 editConfigurationFilePut("etc/io.ngrid.node.cfg", "operation.timeout", TIMEOUT.toSeconds() + "s"),

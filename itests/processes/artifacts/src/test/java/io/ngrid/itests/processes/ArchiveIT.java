@@ -206,7 +206,7 @@ class ArchiveIT {
 
     @Test
     void scriptsNameExistingJars() throws IOException {
-        for (String script : List.of("client", "instance", "shell", "client.bat", "instance.bat", "shell.bat")) {
+        for (String script : List.of("client", "instance", "client.bat", "instance.bat")) {
             String text = Files.readString(home.resolve("bin").resolve(script)).replace('\\', '/');
             assertThat(Pattern.compile("system/org/(apache/sshd|ops4j)/\\S+\\.jar")
                             .matcher(text)

@@ -29,8 +29,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     static final Path DISTRIBUTION =
             Path.of("../../../karaf-assembly/target/assembly").toAbsolutePath().normalize();
 
-    /** The JDK on which Karaf runs. The module's POM also makes it the {@code JAVA_HOME} of every script. */
-    static final Path JDK = Path.of(System.getProperty("ngrid.karaf.java.home"));
+    static final Path JDK = Path.of(System.getProperty("java.home"));
 
     private final List<KarafInstance> instances = new ArrayList<>();
     private Path directory = Path.of("");
@@ -91,12 +90,11 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         // Generating an RSA key takes a second, and every SSH command would parse the completion script.
         instance.edit("org.apache.karaf.shell.cfg", Map.of("algorithm", "EC", "keySize", "256"));
         Files.deleteIfExists(instance.base().resolve("etc/scripts/shell.completion.script"));
-        instance.runOn(JDK);
         instances.add(instance);
         return instance;
     }
 
-    /** A Karaf as Apache ships it, with a login and without any Maven repository, so that all else must come from a KAR. */
+    /** A Karaf as Apache ships it and prepared for Java 25, with a login and without any Maven repository, so that all else must come from a KAR. */
     KarafInstance stock(String id) throws IOException {
         return stock(id, KarafHost.LATEST);
     }

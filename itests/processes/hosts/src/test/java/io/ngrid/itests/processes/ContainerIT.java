@@ -365,14 +365,16 @@ class ContainerIT {
 
         for (Map.Entry<String, String> version : Map.of(
                         "java version \"1.8.0_402\"", "is Java 8, which is too old",
-                        "openjdk version \"11.0.22\" 2024-01-16", "is Java 11, which is too old",
-                        "Picked up JAVA_TOOL_OPTIONS: -Xmx1g\nopenjdk version \"24-ea\"", "is Java 24, which lacks",
+                        "openjdk full version \"17.0.15+6\"", "is Java 17, which is too old",
+                        "Picked up JAVA_TOOL_OPTIONS: -Xmx1g\nopenjdk version \"24-ea\"",
+                                "is Java 24, which is too old",
                         "", "reports no Java version")
                 .entrySet()) {
             Files.writeString(java, "#!/bin/sh\necho '" + version.getKey() + "' >&2\n");
             assertThat(java.toFile().setExecutable(true)).isTrue();
             installation.shareWithGroup(jdk);
-            assertThat(check(variables).exits(EX_CONFIG)).contains(java + " " + version.getValue(), "17 to 23");
+            assertThat(check(variables).exits(EX_CONFIG))
+                    .contains(java + " " + version.getValue(), "version 25 or later");
         }
         assertThat(volume("node")).isEmptyDirectory();
     }

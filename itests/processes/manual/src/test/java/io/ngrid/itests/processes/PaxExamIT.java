@@ -2,7 +2,6 @@ package io.ngrid.itests.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Files;
@@ -96,7 +95,7 @@ class PaxExamIT {
         Path home = terminal.home();
         Files.writeString(home.resolve("src/test/java/com/example/karaf/ProbeIT.java"), PROBE);
 
-        terminal.run(BUILD + "-Dit.test=ProbeIT -Dkaraf.jdk=\"$NGRID_KARAF_JDK\"\n");
+        terminal.run(BUILD + "-Dit.test=ProbeIT\n");
 
         assertThat(Files.readAllLines(home.resolve("addresses")))
                 .as("at least the RMI registry, Pax Exam's remote context and the node")
@@ -123,14 +122,7 @@ class PaxExamIT {
     void aFileThatTheFeatureOmitsFailsWithItsName() throws Exception {
         Files.writeString(terminal.home().resolve("src/main/etc/io.ngrid.map-prices.cfg"), "name = prices\n");
 
-        assertThat(terminal.run(BUILD + "-Dkaraf.jdk=\"$NGRID_KARAF_JDK\"\n"))
+        assertThat(terminal.run(BUILD + "\n"))
                 .contains("BUILD FAILURE", "feature.xml has no <configfile> for io.ngrid.map-prices.cfg");
-    }
-
-    @Test
-    void aJdkThatIsTooNewFailsWithAdvice() throws Exception {
-        assumeTrue(Runtime.version().feature() > 23, "needs JDK 24 or later");
-
-        assertThat(terminal.run(BUILD + "\n")).contains("BUILD FAILURE", "Install a JDK from 17 to 23", "-Dkaraf.jdk=");
     }
 }

@@ -84,7 +84,6 @@ final class TutorialTerminal implements AutoCloseable {
         environment.put("HOME", home.toString());
         environment.put("NGRID", ngrid);
         environment.put("JAVA_HOME", javaHome);
-        environment.put("NGRID_KARAF_JDK", KarafNodes.JDK.toString()); // It may be in the real home directory.
         environment.put("PATH", files + "/bin:" + javaHome + "/bin:" + environment.get("PATH"));
         environment.put("EXTRA_JAVA_OPTS", QuickJvm.OPTIONS + " -Xmx256m");
         environment.put("MAVEN_OPTS", QuickJvm.OPTIONS);
