@@ -54,7 +54,7 @@ class SetVersionTest {
         assertThat(copy.resolve("pom.xml")).content().contains("\n  <version>91.2.3</version>");
         assertThat(copy.resolve("docs/java/plain-java.md")).content().contains("<version>91.2.3</version>");
         assertThat(copy.resolve("docs/java/nqueue.md")).content().contains("<version>91.2.3</version>");
-        assertThat(copy.resolve("docs/operate/upgrade-notes.md")).content().contains("from 1.11.0");
+        assertThat(copy.resolve("docs/operate/upgrade-notes.md")).content().contains("from 1.12.0");
         assertThat(copy.resolve("docs/tutorials/cluster.md")).content().contains("ngrid-karaf-91.2.3.tar.gz");
         assertThat(copy.resolve("bundles/examples/template/pom.xml")).content().contains("<ngrid.version>91.2.3<");
     }

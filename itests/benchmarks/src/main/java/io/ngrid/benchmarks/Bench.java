@@ -40,7 +40,7 @@ public final class Bench {
                            (3 of 400 with --quick). Needs Linux
               everyday     JMS one message at a time, compared with ActiveMQ and Artemis, and the latency to an idle worker
                            and a map listener, in 9 rounds of 500 ms (3 of 250 with --quick). Needs Linux
-              shaped       overload clusters on ports of 10, 100 and 1000 Mbit/s, and compare them with release 1.11.0 and
+              shaped       overload clusters on ports of 10, 100 and 1000 Mbit/s, and compare them with release 1.12.0 and
                            etcd. Takes about nine minutes; --quick only tests the set-up. Needs Linux and iproute2
               outbox       compare transactions that use the outbox with their inserts alone, in 7 rounds of 1400 ms after a
                            warm-up of 70 s (2 of 250 with --quick). Needs Debian's package postgresql

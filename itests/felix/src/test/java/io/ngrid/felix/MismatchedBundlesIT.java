@@ -25,7 +25,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
 
 /** The bundles of different minor releases do not resolve together, since the SPI between them may have changed. */
 class MismatchedBundlesIT {
-    private static final Path OLD_RELEASE = Path.of("../releases/level-14-b15f1c1af");
+    private static final Path OLD_RELEASE = Path.of("../releases/level-15-7c56aa2c2");
 
     @TempDir
     Path cache;

@@ -23,8 +23,8 @@ enum ClientLibrary {
     /** The start of the names of the classes that a library has copied. */
     static final String SHADED = "io.ngrid.jms.shaded.";
 
-    /** NGrid's own classes in the Jakarta library of release 1.11.0. Before this build's jar, they use its copies of Qpid JMS and Netty. */
-    static final Path LAST_RELEASE = Path.of("src/test/resources/jakarta-jms-client-1.11.0.jar");
+    /** NGrid's own classes in the Jakarta library of release 1.12.0. Before this build's jar, they use its copies of Qpid JMS and Netty. */
+    static final Path LAST_RELEASE = Path.of("src/test/resources/jakarta-jms-client-1.12.0.jar");
 
     private final String api;
     private final String module;

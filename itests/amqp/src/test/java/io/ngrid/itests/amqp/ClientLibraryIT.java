@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * alone, beside them, and with a node of the last release.
  */
 class ClientLibraryIT {
-    private static final String LAST_RELEASE = "../releases/level-14-b15f1c1af/jars";
+    private static final String LAST_RELEASE = "../releases/level-15-7c56aa2c2/jars";
+    private static final String LAST_LEVEL = "15";
 
     @TempDir
     Path directory;
@@ -142,7 +143,7 @@ class ClientLibraryIT {
                 Program current = node(1, ClientLibrary.testClassPath(), ports)) {
             for (Program node : List.of(old, current)) {
                 node.awaitWhileRunning().until(() -> node.query("state").matches("LEADER|FOLLOWER"));
-                node.awaitWhileRunning().until(() -> node.query("level").equals("14"));
+                node.awaitWhileRunning().until(() -> node.query("level").equals(LAST_LEVEL));
             }
             for (ClientLibrary library : ClientLibrary.values()) {
                 run(library, List.of(), Map.of(), "amqp://127.0.0.1:" + ports[2]);

@@ -30,7 +30,7 @@ record Series(Kind kind, int megabits) {
 
     enum Kind {
         NATIVE("NGrid"),
-        RELEASE("release 1.11.0"),
+        RELEASE("release 1.12.0"),
         ETCD("etcd"),
         TLS("NGrid with TLS"),
         JMS("NGrid with JMS");

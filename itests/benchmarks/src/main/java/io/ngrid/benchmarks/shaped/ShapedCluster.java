@@ -34,7 +34,7 @@ final class ShapedCluster extends Nodes {
     /** The optimizing compiler would occupy the processors for longer than a series lasts. */
     private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
 
-    private static final Path RELEASE_JARS = Path.of("itests/releases/level-14-b15f1c1af/jars");
+    private static final Path RELEASE_JARS = Path.of("itests/releases/level-15-7c56aa2c2/jars");
 
     /** Only optimized code uses the processor's AES instructions, and large records make too few calls to get it soon. */
     private static final String OPTIMIZE_CIPHERS_EARLY =

@@ -23,6 +23,8 @@ import java.util.List;
  * stock-shared NAME           writes elements whose bodies a checkpoint leaves in the log
  * stock-changed PREFIX        runs the ChangedAtLevel10 cases that need no election
  * stock-damage STEP           runs a step of the DamageFixture
+ * stock-loaded PREFIX BACKUP  restores a map of the EditFixture under another name
+ * stock-decimals              writes the DecimalKeys
  * repeat-declarations PREFIX  repeats the declarations of the DeclarationFixture
  * repeat-writes               repeats the last writes of the Format1Fixture
  * return-poll QUEUE           polls a batch that is too large for the heap
@@ -54,6 +56,8 @@ final class FixtureCommands {
             case "stock-shared" -> OptionsFixture.writeSharedBodies(node, command[1]);
             case "stock-changed" -> new ChangedAtLevel10(node).write(command[1]);
             case "stock-damage" -> new DamageFixture(node).write(command[1]);
+            case "stock-loaded" -> new EditFixture(node, command[1]).load(Path.of(command[2]));
+            case "stock-decimals" -> DecimalKeys.ALL.forEach(map -> map.write(node));
             case "repeat-declarations" -> new DeclarationFixture(node, command[1]).repeat();
             case "repeat-writes" -> new Format1Fixture(node).repeatLastWrites();
             case "return-poll" -> LimitsFixture.returnPoll(node, command[1]);
@@ -78,6 +82,8 @@ final class FixtureCommands {
     }
 
     private static void stockLaterLevels(NGridNode node, String prefix) throws IOException, InterruptedException {
+        new FairnessFixture(node, prefix).write();
+        new EditFixture(node, prefix).write();
         new LimitsFixture(node, prefix).write();
         new DeclarationFixture(node, prefix).write();
         new DialectFixture(node, prefix).write();
@@ -114,6 +120,11 @@ final class FixtureCommands {
         if (level >= Release.LEVEL_14.level()) {
             for (String prefix : DeliveryFixture.PREFIXES) {
                 lines.addAll(new LimitsFixture(node, prefix).probe());
+            }
+        }
+        if (level >= Release.LEVEL_15.level()) {
+            for (String prefix : DeliveryFixture.PREFIXES) {
+                lines.addAll(new FairnessFixture(node, prefix).probe());
             }
         }
         return lines;

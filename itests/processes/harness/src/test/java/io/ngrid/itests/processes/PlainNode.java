@@ -138,6 +138,10 @@ public final class PlainNode {
         if (System.getProperty("plain.downtime.max") != null) {
             config.option("downtime.max", System.getProperty("plain.downtime.max") + "ms");
         }
+        if (System.getProperty("plain.backup.directory") != null) {
+            config.option("backup.directory", System.getProperty("plain.backup.directory"))
+                    .option("backup.cron", "* * * * *");
+        }
         if (System.getProperty("plain.tls") != null) {
             Path files = Path.of(System.getProperty("plain.tls"), args[0]);
             config.tlsCertificate(files.resolve("certificate.pem"))

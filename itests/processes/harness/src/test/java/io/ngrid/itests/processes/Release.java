@@ -45,10 +45,15 @@ enum Release {
     /** Release 1.10.0, commit 458b300d5. */
     LEVEL_13("level-13-458b300d5", 13),
     /** Release 1.11.0, commit b15f1c1af. */
-    LEVEL_14("level-14-b15f1c1af", 14);
+    LEVEL_14("level-14-b15f1c1af", 14),
+    /** Release 1.12.0, commit 7c56aa2c2. */
+    LEVEL_15("level-15-7c56aa2c2", 15);
 
     /** The release before this build, and the only one whose jars are kept. Its level may equal that of this build. */
-    static final Release LAST = LEVEL_14;
+    static final Release LAST = LEVEL_15;
+
+    /** The predecessor of {@link #LAST}, which also serves at this level. */
+    static final Release BEFORE_LAST = values()[LAST.ordinal() - 1];
 
     private final String fixtures;
     private final int level;
@@ -66,6 +71,11 @@ enum Release {
     /** Whether an upgrade from it to this build raises the feature level. */
     boolean hasLowerLevel() {
         return level < CURRENT.level;
+    }
+
+    /** Whether this build serves at its level, instead of only replaying it. */
+    boolean hasServedLevel() {
+        return level >= FeatureLevel.OLDEST_SERVED;
     }
 
     /** The release that this process runs on. */

@@ -3,7 +3,6 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.PlainCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The last release rejoins after the cluster has raised its feature level. */
+/** The last release rejoins after the cluster has raised its feature level. It is rejected unless it supports that level. */
 @Tag("upgrade")
 class FeatureLevelIT {
     private static final int OLD = 2;
@@ -21,8 +20,7 @@ class FeatureLevelIT {
     final PlainCluster cluster = PlainCluster.of(3, "upgrade.settle=0");
 
     @Test
-    void oldReleaseIsRejectedWithoutDamageAfterLevelIsRaised() throws IOException {
-        assumeTrue(Release.LAST.hasLowerLevel());
+    void oldReleaseCausesNoDamageAfterLevelIsRaised() throws IOException {
         cluster.unpack(Release.FORMAT_1, "closed");
         cluster.startAll();
         cluster.awaitLevel(Release.CURRENT.level());
@@ -30,6 +28,17 @@ class FeatureLevelIT {
         cluster.awaitEqualHashes();
 
         cluster.node(OLD).stop();
+        if (Release.LAST.hasLowerLevel()) {
+            assertRejected();
+        } else {
+            assertWrites(Release.LAST);
+            cluster.node(OLD).stop();
+        }
+
+        assertWrites(Release.CURRENT);
+    }
+
+    private void assertRejected() throws IOException {
         Path data = cluster.directory().resolve("node-" + OLD);
         cluster.assertRefusesDirectory(OLD, Release.LAST);
 
@@ -42,8 +51,10 @@ class FeatureLevelIT {
         oldNode.stop();
         Cleanup.delete(data);
         Files.move(aside, data);
+    }
 
-        cluster.start(OLD);
+    private void assertWrites(Release release) {
+        cluster.start(OLD, release);
         cluster.awaitLeader(LONG);
         cluster.node(OLD).query("repeat-writes");
         cluster.awaitEqualHashes();

@@ -6,6 +6,7 @@ import static io.ngrid.itests.processes.Release.LAST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,10 +16,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster runs the last release at an earlier feature level, at which this build does not serve. */
+/**
+ * A cluster runs the last release at the feature level of its predecessor. This build is refused if it does not serve at that level, and
+ * otherwise joins without raising it.
+ */
 @Tag("upgrade")
 class HeldLevelIT {
-    private static final Release HELD = Release.LEVEL_13;
+    private static final Release HELD = Release.BEFORE_LAST;
+
+    /** The newest fixture with three nodes. The last release raises its level to that of {@link #HELD}. */
+    private static final Release STORED = Release.LEVEL_13;
+
     private static final int LEADER = 3;
 
     /** {@code upgrade.settle} is an hour, which holds the level. Without the last setting, the age of the fixture would end its TTLs. */
@@ -33,19 +41,19 @@ class HeldLevelIT {
 
     @BeforeEach
     void startTwoNodesUnderLoad() throws IOException {
-        cluster.unpack(HELD, "cluster");
+        cluster.unpack(STORED, "cluster");
         cluster.start(2, LAST);
         cluster.start(LEADER, LAST);
-        stored = cluster.awaitLeader(LEADER).content(cluster.directory().resolve("stored"));
         cluster.awaitLevel(HELD.level());
-        load.addOffered(Files.readAllLines(HELD.fixture("cluster/acknowledged.txt")));
+        stored = cluster.awaitLeader(LEADER).content(cluster.directory().resolve("stored"));
+        load.addOffered(Files.readAllLines(STORED.fixture("cluster/acknowledged.txt")));
         cluster.nodes().forEach(load::start);
         load.awaitProgress();
     }
 
     @Test
-    void theNewNodeIsRefusedUntilTheLastReleaseHasRaisedTheLevel() throws IOException {
-        startRefusedNode();
+    void theNewNodeServesOnceTheLastReleaseHasRaisedTheLevel() throws IOException {
+        startNewNode();
         load.awaitProgress();
 
         cluster.node(1).stop();
@@ -65,14 +73,14 @@ class HeldLevelIT {
 
     /** An operator may continue a rolling upgrade despite the refusal. The old leader then loses its quorum, and follows later. */
     @Test
-    void aQuorumOfNewNodesRaisesTheLevel() throws IOException {
-        startRefusedNode();
+    void aQuorumOfNewNodesReachesTheOldestServedLevel() throws IOException {
+        startNewNode();
 
         cluster.node(2).stop();
         load.start(cluster.start(2, CURRENT));
         load.start(cluster.node(1));
 
-        cluster.awaitLevel(LAST.level());
+        cluster.awaitLevel(FeatureLevel.OLDEST_SERVED);
         cluster.awaitLeader(LONG);
         load.awaitProgress();
         assertNothingIsLost();
@@ -84,8 +92,16 @@ class HeldLevelIT {
         Kar last = ReleasedKar.assemble(LAST, built, karafs.directory());
         ShopContainer node = startFirstNodeInKaraf(last);
 
-        assertThat(node.shell("ngrid:release-install " + built.file()).replaceFirst("(?s).*Error executing", ""))
-                .contains("the node runs " + last.version() + " again", "ngrid:level-raise");
+        String output = node.shell("ngrid:release-install " + built.file());
+        if (HELD.hasServedLevel()) {
+            assertThat(output).contains("OK: the node runs " + built.version());
+            assertFollows(node, built, HELD);
+            assertThat(node.run("ngrid:release-install " + last.file()))
+                    .contains("OK: the node runs " + last.version());
+        } else {
+            assertThat(output.replaceFirst("(?s).*Error executing", ""))
+                    .contains("the node runs " + last.version() + " again", "ngrid:level-raise");
+        }
         assertFollows(node, last, HELD);
 
         ShopContainer.eventually().untilAsserted(() -> node.run("ngrid:level-raise"));
@@ -97,10 +113,14 @@ class HeldLevelIT {
         node.karaf().kill();
     }
 
-    private void startRefusedNode() {
+    private void startNewNode() {
         PlainProcess node = cluster.start(1, CURRENT);
-        await().atMost(LONG).until(() -> node.state().name().equals("REFUSED"));
-        assertThat(node.last("state ")).contains("1.11.0", "ngrid:level-raise");
+        if (HELD.hasServedLevel()) {
+            cluster.awaitLeader(LEADER);
+        } else {
+            await().atMost(LONG).until(() -> node.state().name().equals("REFUSED"));
+            assertThat(node.last("state ")).contains(FeatureLevel.OLDEST_SERVED_RELEASE, "ngrid:level-raise");
+        }
         cluster.awaitLevel(HELD.level());
     }
 

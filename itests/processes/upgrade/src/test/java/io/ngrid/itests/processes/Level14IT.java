@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,35 +20,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** This build reads the data directories, the backups and the export of release 1.11.0, and serves its messages to a JMS client. */
+@Tag("slow")
 class Level14IT extends OwnedAndDamagedDataCases {
     Level14IT() {
         super(LEVEL_14);
     }
 
-    /** The gate opens the same directory, and checks the same data after it has raised the level. */
+    /** A build that only replays this level raises it no further than it must. */
     @Test
     @Tag("upgrade")
-    void directoryKeepsAllDataAtItsLevel() throws IOException {
+    void directoryKeepsAllDataAtTheOldestServedLevel() throws IOException {
         one.unpack(release, "killed");
 
         start(CURRENT);
 
-        one.awaitLevel(release.level());
+        one.awaitLevel(FeatureLevel.OLDEST_SERVED);
         assertAllData();
-    }
-
-    @Test
-    @Tag("upgrade")
-    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
-        one.unpack(release, "killed");
-        start(CURRENT);
-        assertThat(content()).isEqualTo(recorded("content.txt"));
-        one.checkpoint(1);
-        one.node(1).stop();
-
-        start(release);
-
-        assertAllData(recorded("probe.txt"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.ngrid.itests.processes.PlainCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("upgrade")
 class MigrationIT {
     private static final String ELECTION = "election.timeout=" + Timeouts.SHORT_ELECTION.toMillis();
-    private static final int SERVED_LEVEL = Release.LAST.level();
+    private static final int SERVED_LEVEL = FeatureLevel.OLDEST_SERVED;
 
     /** Without the second setting, the age of the fixtures would end their delays and TTLs. */
     @RegisterExtension

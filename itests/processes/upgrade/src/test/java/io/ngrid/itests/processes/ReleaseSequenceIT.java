@@ -112,17 +112,23 @@ class ReleaseSequenceIT {
         Kar last = ReleasedKar.assemble(Release.LAST, built, karafs.directory());
         KarafInstance karaf = karafs.stock("node-1");
         Path data = karafs.directory().resolve("data");
-        PackedDirectory.unpack(Release.LEVEL_13.fixture("killed/node-1.zip"), data);
+        PackedDirectory.unpack(Release.BEFORE_LAST.fixture("killed/node-1.zip"), data);
         karaf.edit(
                 "io.ngrid.node.cfg",
                 Map.of("cluster", "processes", "node.id", "node-1", "data.directory", data.toString()));
         start(karaf, last);
         node.run("ngrid:queue-offer kept earlier");
 
-        assertThat(node.shell(command(built)).replaceFirst("(?s).*Error executing", ""))
-                .contains("the node runs " + last.version() + " again", "ngrid:level-raise");
+        String output = node.shell(command(built));
+        if (Release.BEFORE_LAST.hasServedLevel()) {
+            assertThat(output).contains("OK: the node runs " + built.version());
+            assertThat(node.run(command(last))).contains("OK: the node runs " + last.version());
+        } else {
+            assertThat(output.replaceFirst("(?s).*Error executing", ""))
+                    .contains("the node runs " + last.version() + " again", "ngrid:level-raise");
+        }
         awaitReady();
-        assertThat(node.status("Level")).isEqualTo("" + Release.LEVEL_13.level());
+        assertThat(node.status("Level")).isEqualTo("" + Release.BEFORE_LAST.level());
 
         eventually().untilAsserted(() -> node.run("ngrid:level-raise"));
         assertThat(node.run(command(built))).contains("OK: the node runs " + built.version());

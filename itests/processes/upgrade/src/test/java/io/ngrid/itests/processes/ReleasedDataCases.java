@@ -8,6 +8,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,8 @@ abstract class ReleasedDataCases {
                 new NodeId("node-1"),
                 one.directory().resolve("node-1"),
                 file -> {});
-        assertThat(start(CURRENT).level()).isGreaterThanOrEqualTo(Release.LAST.level());
+        assertThat(start(CURRENT).level())
+                .isGreaterThanOrEqualTo(Math.max(release.level(), FeatureLevel.OLDEST_SERVED));
 
         assertData(
                 withoutOwnedEntries(recorded("content.txt")),
@@ -109,6 +111,9 @@ abstract class ReleasedDataCases {
                 .map(line -> line.replace("[redriven=1, ", "[redriven=1, in flight=3, "))
                 // An element that followed another of its key in flight waits for that one again.
                 .map(line -> line.replace("-chosen delayed=1 ", "-chosen delayed=2 "))
+                // In a fair queue, the elements that were in flight wait for their key's turn again.
+                .map(line -> line.replace("-made-fair delayed=2 ", "-made-fair delayed=3 "))
+                .map(line -> line.replace("-slots delayed=2 ", "-slots delayed=4 "))
                 // Elements are loaded in the order of their offers, which level 9 has not kept for a returned dead
                 // letter.
                 .map(line -> line.replace("[second, first, third]", "[first, second, third]"))
@@ -234,10 +239,10 @@ abstract class ReleasedDataCases {
         return Files.readAllLines(release.fixture("killed/" + file));
     }
 
-    /** An online restore ends leases and locks, renumbers versions and sequences, and copies no statistics, deleted names or schedules. */
+    /** An online restore ends leases and locks, renumbers versions and sequences, and copies no statistics, deleted names, schedules or turns. */
     private static List<String> preservedOnline(List<String> probe) {
         return withoutInternalMaps(probe).stream()
-                .filter(line -> !line.matches("(in-flight|versions|totals|deleted|holder|sequences|schedule) .*"))
+                .filter(line -> !line.matches("(in-flight|versions|totals|deleted|holder|sequences|schedule|turns) .*"))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,8 @@ class WriteFixtures {
         PlainProcess node = two.node(1);
         node.query("stock-dropped " + DeliveryFixture.CHECKPOINT);
         stock(node, DeliveryFixture.CHECKPOINT);
+        Path backup = two.checkpoint(1);
+        node.query("stock-loaded " + DeliveryFixture.CHECKPOINT + " " + backup);
         node.query("stock-shared checkpoint-shared");
         two.checkpoint(1);
         try (Stream<Path> files = Files.walk(two.directory().resolve("node-1"))) {
@@ -76,6 +79,7 @@ class WriteFixtures {
                     .anyMatch(file -> file.toString().endsWith(".body"));
         }
         stock(node, DeliveryFixture.TAIL);
+        node.query("stock-loaded " + DeliveryFixture.TAIL + " " + backup);
         DeliveryFixture.PREFIXES.forEach(prefix -> node.query("repeat-declarations " + prefix));
         node.query("stock-changed changed");
         second.query("deadlines changed-transfer node-1");
@@ -103,6 +107,25 @@ class WriteFixtures {
         assertThat(Files.readAllLines(hashes))
                 .as("the hash of the running node")
                 .contains(last);
+    }
+
+    /** Takes up to a minute. */
+    @Test
+    void scheduledBackup() throws IOException {
+        Path backups = Files.createDirectory(one.directory().resolve("backups"));
+        one.set("backup.directory=" + backups);
+        PlainProcess node = started(one);
+        node.query("stock-decimals");
+        String earlier = String.join(" ", backups.toFile().list());
+        String name = await().atMost(LONG.plusMinutes(1))
+                .until(
+                        () -> Stream.of(backups.toFile().list())
+                                .filter(each -> !each.endsWith(".partial") && !earlier.contains(each))
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
+
+        PackedDirectory.pack(backups.resolve(name), release.sources().resolve("scheduled-backup.zip"));
     }
 
     private static void stock(PlainProcess node, String prefix) {
