@@ -39,9 +39,7 @@ public interface BundleAware {
      * @throws io.ngrid.api.ConfigurationException if the queue exists and cannot become this subscription
      * @since 1.12
      */
-    default void ensureSubscription(QueueSettings settings) {
-        throw new UnsupportedOperationException("the node bundle is older than this one");
-    }
+    void ensureSubscription(QueueSettings settings);
 
     /**
      * Waits a limited time until the node's lists of queues, topics and maps include every change that was acknowledged before this call.
