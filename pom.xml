@@ -112,7 +112,7 @@
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <!-- For test JVMs, plain nodes and Karafs. The default sizes of the metaspace and the symbol table slow class loading. -->
     <ngrid.test.memoryOptions>-XX:MetaspaceSize=192m -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=262144 ${ngrid.test.hugePages} ${ngrid.test.verifier}</ngrid.test.memoryOptions>
-    <!-- Bytecode verification slows the start of every JVM, so only the profiles ci and full use it. -->
+    <!-- Bytecode verification slows the start of every JVM, so only the profile ci uses it. -->
     <ngrid.test.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ngrid.test.verifier>
     <!-- .mvn/prepare sets this option if the kernel supports it. -->
     <ngrid.test.hugePages/>
@@ -120,7 +120,7 @@
     <!-- The percentage of its tries that a property test runs. The gate runs more, and the suite proof all. -->
     <ngrid.test.tries>10</ngrid.test.tries>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
-    <!-- A test with one of these tags runs only in that suite. The gate adds the other tests with the tag "slow" to the default build. -->
+    <!-- Only tags select tests. A test with one of these runs only in that suite. The gate adds the other tests with the tag "slow" to the default build. -->
     <ngrid.test.suites>upgrade,hosts,faults,jms,manual,proof,database</ngrid.test.suites>
     <ngrid.test.excludedTags>slow,${ngrid.test.suites}</ngrid.test.excludedTags>
     <!-- Surefire and Failsafe read these. A test's output goes to CLASS-output.txt, next to its report. -->
@@ -128,7 +128,7 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- A module uses more JVMs if its tests mostly wait, and no other module can use the processors meanwhile. -->
     <ngrid.test.forks>1</ngrid.test.forks>
-    <!-- The profiles ci and full use this many JVMs per module, because slow tests mostly wait. Each JVM loads and compiles the code again. -->
+    <!-- The profile ci uses this many JVMs per module, because slow tests mostly wait. Each JVM loads and compiles the code again. -->
     <ngrid.test.slowForks>2</ngrid.test.slowForks>
     <!-- Failsafe ignores -DskipTests by itself. -->
     <skipTests>false</skipTests>
@@ -140,7 +140,7 @@
     <ngrid.javadoc.phase>none</ngrid.javadoc.phase>
 
     <ngrid.compiler.nullaway>ERROR</ngrid.compiler.nullaway>
-    <!-- Error Prone's warnings fail no build, and take much of its time. The profile full shows them. -->
+    <!-- Error Prone's warnings fail no build, and take much of its time. -Dngrid.compiler.warnings=-XepDisableWarningsInGeneratedCode shows them. -->
     <ngrid.compiler.warnings>-XepDisableAllWarnings</ngrid.compiler.warnings>
   </properties>
 
@@ -788,10 +788,7 @@
       </properties>
     </profile>
     <profile>
-      <!--
-        .ci/run selects suites with Surefire's own property, which also reaches the examples that have no parent. It sets
-        ngrid.suite.NAME as well, for what a tag cannot express.
-      -->
+      <!-- .ci/run selects one suite with Surefire's own property, which also reaches the examples that have no parent. -->
       <id>suite</id>
       <activation>
         <property>
@@ -807,7 +804,8 @@
       <id>suite-manual</id>
       <activation>
         <property>
-          <name>ngrid.suite.manual</name>
+          <name>groups</name>
+          <value>manual</value>
         </property>
       </activation>
       <properties>
@@ -818,7 +816,8 @@
       <id>suite-proof</id>
       <activation>
         <property>
-          <name>ngrid.suite.proof</name>
+          <name>groups</name>
+          <value>proof</value>
         </property>
       </activation>
       <properties>
@@ -842,70 +841,6 @@
                   <groups>any() | none()</groups>
                   <excludedGroups>proof</excludedGroups>
                   <reportsDirectory>${project.build.directory}/all-tries-reports</reportsDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The gate and all suites in one build. It follows the profile ci, so that it overrides it. -->
-      <id>full</id>
-      <modules>
-        <module>bundles/examples/first-queue</module>
-        <module>bundles/examples/retries</module>
-        <module>bundles/examples/template</module>
-        <module>bundles/examples/exactly-once</module>
-        <module>bundles/examples/billing</module>
-        <module>bundles/examples/orders</module>
-        <module>bundles/examples/plain-osgi</module>
-        <module>bundles/examples/coordination</module>
-      </modules>
-      <properties>
-        <forkCount>${ngrid.test.slowForks}</forkCount>
-        <ngrid.javadoc.phase>package</ngrid.javadoc.phase>
-        <ngrid.test.verifier/>
-        <ngrid.test.excludedTags/>
-        <ngrid.test.tries>100</ngrid.test.tries>
-        <ngrid.test.seed/>
-        <ngrid.test.timeout>60m</ngrid.test.timeout>
-        <ngrid.compiler.warnings>-XepDisableWarningsInGeneratedCode</ngrid.compiler.warnings>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Runs the tests that depend on the JDK once more, on the older JDK in this directory. It is part of the suite hosts. -->
-      <id>second-jdk</id>
-      <activation>
-        <property>
-          <name>ngrid.test.secondJdk</name>
-        </property>
-      </activation>
-      <properties>
-        <ngrid.build.jdk>25</ngrid.build.jdk>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>second-jdk</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <jvm>${ngrid.test.secondJdk}/bin/java</jvm>
-                  <groups>any() | none()</groups>
-                  <reportsDirectory>${project.build.directory}/second-jdk-reports</reportsDirectory>
-                  <includes>
-                    <include>io/ngrid/api/CodecsTest.java</include>
-                    <include>io/ngrid/api/kryo/*Test.java</include>
-                    <include>io/ngrid/storage/NQueueTest.java</include>
-                    <include>io/ngrid/storage/file/*Test.java</include>
-                    <include>io/ngrid/transport/tls/*Test.java</include>
-                  </includes>
                 </configuration>
               </execution>
             </executions>

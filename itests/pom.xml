@@ -80,21 +80,6 @@
       </modules>
     </profile>
     <profile>
-      <id>full</id>
-      <modules>
-        <module>model</module>
-        <module>fuzz</module>
-        <module>sizes</module>
-        <module>power</module>
-        <module>benchmarks</module>
-        <module>frameworks/spring-boot-3</module>
-        <module>frameworks/spring-boot-4</module>
-        <module>frameworks/quarkus</module>
-        <module>frameworks/vertx</module>
-        <module>camel</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- The demo compiles no tests, so empty jars of testlog and testkit are enough. -->
       <id>demo</id>
       <activation>

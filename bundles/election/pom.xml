@@ -46,11 +46,5 @@
         <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC</ngrid.test.jvmOptions>
       </properties>
     </profile>
-    <profile>
-      <id>full</id>
-      <properties>
-        <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC</ngrid.test.jvmOptions>
-      </properties>
-    </profile>
   </profiles>
 </project>

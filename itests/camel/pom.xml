@@ -16,8 +16,6 @@
 
   <properties>
     <forkCount>1</forkCount>
-    <!-- Camel's tests have no tags. They belong to the suite hosts, and the gate only compiles this module. -->
-    <ngrid.camel.skip>true</ngrid.camel.skip>
   </properties>
 
   <dependencies>
@@ -50,53 +48,10 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skip>${ngrid.camel.skip}</skip>
-          <groups>any() | none()</groups>
-          <dependenciesToScan>
-            <dependency>org.apache.camel:camel-core:test-jar</dependency>
-          </dependenciesToScan>
-          <includes>
-            <include>org/apache/camel/**/*IdempotentConsumer*Test.java</include>
-            <include>org/apache/camel/component/file/**/*Idempotent*Test.java</include>
-            <include>org/apache/camel/component/file/cluster/FileLockClusteredRoutePolicy*Test.java</include>
-          </includes>
-          <!-- These test Camel's file store, or a repository of their own. -->
-          <excludes>
-            <exclude>**/FileIdempotentConsumer*</exclude>
-            <exclude>**/ExchangeIdempotentConsumerTest*</exclude>
-            <exclude>**/IdempotentConsumerUsingCustomRepositoryTest*</exclude>
-            <exclude>**/FileConsumerIdempotentRefTest*</exclude>
-          </excludes>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>suite-hosts</id>
-      <activation>
-        <property>
-          <name>ngrid.suite.hosts</name>
-        </property>
-      </activation>
-      <properties>
-        <ngrid.camel.skip>false</ngrid.camel.skip>
-      </properties>
-    </profile>
-    <profile>
-      <id>full</id>
-      <properties>
-        <ngrid.camel.skip>false</ngrid.camel.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -15,9 +15,7 @@
   <description>NGrid in real Karaf containers</description>
 
   <properties>
-    <!-- Pax Exam runs on JUnit 4, which has no tags. It picks its own ports, so its containers run one at a time. -->
-    <ngrid.test.excludedTags/>
-    <ngrid.test.excludedClasses>**/StockKarafIT.java,**/AssemblyIT.java</ngrid.test.excludedClasses>
+    <!-- Pax Exam picks its own ports, so its containers run one at a time. -->
     <forkCount>1</forkCount>
   </properties>
 
@@ -231,12 +229,6 @@
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
-          <!-- Failsafe would take a suite's tag for a category of JUnit 4. Without the attribute, it would still read the property groups. -->
-          <groups combine.self="override"/>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>${ngrid.test.excludedClasses}</exclude>
-          </excludes>
           <systemPropertyVariables>
             <slf4j.provider>org.slf4j.simple.SimpleServiceProvider</slf4j.provider>
             <karaf.version>${karaf.version}</karaf.version>
@@ -252,47 +244,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>suite</id>
-      <activation>
-        <property>
-          <name>groups</name>
-        </property>
-      </activation>
-      <properties>
-        <ngrid.test.excludedClasses>**/*IT.java</ngrid.test.excludedClasses>
-      </properties>
-    </profile>
-    <profile>
-      <!-- It follows the profile suite, so that it overrides it. -->
-      <id>suite-hosts</id>
-      <activation>
-        <property>
-          <name>ngrid.suite.hosts</name>
-        </property>
-      </activation>
-      <properties>
-        <ngrid.test.excludedClasses>**/ShortAssemblyIT.java</ngrid.test.excludedClasses>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <failIfNoTests>true</failIfNoTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>full</id>
-      <properties>
-        <ngrid.test.excludedClasses>**/ShortAssemblyIT.java</ngrid.test.excludedClasses>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -202,19 +202,5 @@
         <ngrid.slowFixtures.phase>pre-integration-test</ngrid.slowFixtures.phase>
       </properties>
     </profile>
-    <profile>
-      <id>full</id>
-      <modules>
-        <module>hosts</module>
-        <module>faults</module>
-        <module>jms</module>
-        <module>manual</module>
-        <module>proof</module>
-        <module>database</module>
-      </modules>
-      <properties>
-        <ngrid.slowFixtures.phase>pre-integration-test</ngrid.slowFixtures.phase>
-      </properties>
-    </profile>
   </profiles>
 </project>

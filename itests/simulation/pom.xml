@@ -128,20 +128,13 @@
       <id>suite-proof</id>
       <activation>
         <property>
-          <name>ngrid.suite.proof</name>
+          <name>groups</name>
+          <value>proof</value>
         </property>
       </activation>
       <properties>
         <!-- The mutants need more time than the other modules leave. -->
         <ngrid.test.launcher>${ngrid.test.jvm}</ngrid.test.launcher>
-      </properties>
-    </profile>
-    <profile>
-      <id>full</id>
-      <properties>
-        <!-- The mutants need more time than the other modules leave. -->
-        <ngrid.test.launcher>${ngrid.test.jvm}</ngrid.test.launcher>
-        <ngrid.test.compiler>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</ngrid.test.compiler>
       </properties>
     </profile>
   </profiles>

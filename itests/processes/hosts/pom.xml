@@ -34,7 +34,20 @@
       <artifactId>netty-handler</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only orders the build: PlainOsgiIT builds a copy offline. -->
+    <!-- These only order the build: HostsIT and PlainOsgiIT build copies offline. -->
+    <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>greeter</artifactId>
+      <version>1.0.0</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.example</groupId>
       <artifactId>plain-osgi</artifactId>

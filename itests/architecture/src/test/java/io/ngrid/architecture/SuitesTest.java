@@ -2,10 +2,13 @@ package io.ngrid.architecture;
 
 import static io.ngrid.architecture.Manual.ROOT;
 import static io.ngrid.architecture.Manual.read;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +19,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Every test is in the gate or in exactly one suite; see docs/internals/ci.md. */
 class SuitesTest {
     private static final Set<String> SUITES =
             Set.of(values("ngrid.test.suites", read("pom.xml")).get(0).split(","));
+
+    private static final String NO_SUITE = "-";
 
     private static final String SUREFIRE = "Test.*|.*Tests?|.*TestCase";
     private static final String FAILSAFE = "IT.*|.*IT|.*ITCase";
@@ -67,20 +73,19 @@ class SuitesTest {
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"ci", "full"})
-    void theProfileBuildsEveryModule(String profile) {
+    @Test
+    void theGateBuildsEveryModule() {
         // Tests build the projects in their resources. The POM in peers only lists the libraries of a benchmark.
         assertThat(Manual.files("(?!.*/src/|itests/benchmarks/peers/)(.*/)?pom\\.xml"))
                 .map(pom -> Manual.name(pom).replace("pom.xml", ""))
-                .containsExactlyInAnyOrderElementsOf(modules("", profile));
+                .containsExactlyInAnyOrderElementsOf(modules("", "ci"));
     }
 
-    /** Such a setting could hide a test from all runs, so each needs a test in this class. */
+    /** Such a setting could hide a test from all runs. Those of the root POM evaluate the tags, and have tests in this class. */
     @Test
-    void onlyKnownPomsSelectTestsThemselves() {
+    void onlyTheRootPomSelectsTests() {
         Pattern selection = Pattern.compile(
-                "<(includes|excludes|(in|ex)cludesFile|groups|excludedGroups|skip|test|\\w+cludeJUnit5Engines)\\b");
+                "<(includes|excludes|(in|ex)cludesFile|groups|excludedGroups|skip|test|skip(Tests|ITs|Exec)|\\w+cludeJUnit5Engines)\\b");
         Pattern property = Pattern.compile(
                 "<(skipTests|skipITs|maven\\.test\\.skip|(it\\.)?test|groups|excludedGroups"
                         + "|(surefire|failsafe)\\.(in|ex)clude\\w+|ngrid\\.test\\.(excludedTags|suites)|testSourceDirectory)/?>");
@@ -96,12 +101,7 @@ class SuitesTest {
             }
         }
 
-        assertThat(settings)
-                .as("the number of settings that select tests")
-                .isEqualTo(Map.of(
-                        "pom.xml", 16,
-                        "itests/camel/pom.xml", 4,
-                        "itests/karaf/pom.xml", 3));
+        assertThat(settings).as("the number of settings that select tests").isEqualTo(Map.of("pom.xml", 13));
     }
 
     @Test
@@ -110,7 +110,6 @@ class SuitesTest {
 
         assertThat(values("ngrid.test.excludedTags", profile(pom, "ci"))).containsExactly("${ngrid.test.suites}");
         assertThat(profile(pom, "suite")).contains("<ngrid.test.excludedTags/>");
-        assertThat(profile(pom, "full")).contains("<ngrid.test.excludedTags/>");
     }
 
     @Test
@@ -121,40 +120,27 @@ class SuitesTest {
         assertThat(values("skipITs", pom)).containsExactly("${skipTests}");
     }
 
+    /** A run of a suite sets only that property, so a profile that needs another would never be active. */
     @Test
-    void eachPaxExamClassIsInTheGateOrInHosts() {
-        String pom = read("itests/karaf/pom.xml");
-        String property = "ngrid.test.excludedClasses";
-        String notInGate = values(property, pom).get(0);
-        String notInHosts = values(property, profile(pom, "suite-hosts")).get(0);
+    void theProfileOfASuiteFollowsItsTag() {
+        for (Path pom : Manual.files("(.*/)?pom\\.xml")) {
+            for (String suite : groups("<id>suite-(\\w+)</id>", read(pom))) {
+                String profile = profile(read(pom), "suite-" + suite);
 
-        assertThat(values(property, pom)).containsExactly(notInGate, "**/*IT.java", notInHosts, notInHosts);
-        assertThat(values("exclude", pom)).containsExactly("**/*$*", "${" + property + "}");
-        assertThat(values("failIfNoTests", profile(pom, "suite-hosts"))).containsExactly("true");
-        assertThat(Manual.files("itests/karaf/.*IT\\.java"))
-                .map(file -> "**/" + file.getFileName())
-                .containsExactlyInAnyOrder((notInGate + "," + notInHosts).split(","));
+                assertThat(SUITES).contains(suite);
+                assertThat(values("name", profile)).as(Manual.name(pom)).containsExactly("groups");
+                assertThat(values("value", profile)).as(Manual.name(pom)).containsExactly(suite);
+            }
+        }
     }
 
     @Test
-    void camelsOwnTestsAreInHosts() {
-        String pom = read("itests/camel/pom.xml");
-
-        assertThat(values("ngrid.camel.skip", profile(pom, "suite-hosts") + profile(pom, "full")))
-                .containsExactly("false", "false");
-        assertThat(values("groups", pom)).containsExactly("any() | none()");
-        assertThat(Manual.files("itests/camel/.*(Test|IT)\\.java"))
-                .as("tests that the includes of the module omit")
-                .isEmpty();
-    }
-
-    @Test
-    void theTestsOfTheSecondJdkAreInHosts() {
-        List<String> repeated = values("include", profile(read("pom.xml"), "second-jdk"));
-
-        assertThat(repeated)
-                .isNotEmpty()
-                .allSatisfy(name -> assertThat(files("*/src/test/java/" + name)).isNotEmpty());
+    void theModuleOfASuiteHasNoTestOfAnotherSuite() {
+        assertThat(SUITES)
+                .allSatisfy(suite -> assertThat(files("itests/processes/" + suite + "/*.java"))
+                        .flatMap(file -> groups("(?m)^ *@Tag\\(\"(\\w+)", read(file)))
+                        .contains(suite)
+                        .isSubsetOf(suite, "slow"));
     }
 
     /** Any other test that grew with this property would have a large form that no suite runs. */
@@ -170,20 +156,63 @@ class SuitesTest {
     }
 
     @Test
-    void theTableOfPathsNamesExistingFilesAndEverySuite() {
+    void eachRowOfTheTableOfPathsDecidesForSomeFileAndNamesOneSuite() throws IOException {
+        List<String> undecided = new ArrayList<>(allFiles());
         Set<String> named = new TreeSet<>();
         for (String row : groups("(?m)^([^#\\s].*)", read(".ci/suites"))) {
             List<String> cells = List.of(row.split(" +"));
-            assertThat(
-                            cells.get(0).startsWith(".ci/") // Manual lists no hidden directory.
-                                    ? Files.exists(ROOT.resolve(cells.get(0)))
-                                    : !files(cells.get(0)).isEmpty())
-                    .as("a file matches %s", cells.get(0))
+
+            assertThat(cells).hasSize(2);
+            assertThat(undecided.removeIf(Pattern.compile(regex(cells.get(0))).asMatchPredicate()))
+                    .as("%s is the first match of a file", cells.get(0))
                     .isTrue();
-            named.addAll(cells.subList(1, cells.size()));
+            named.add(cells.get(1));
         }
 
+        named.remove(NO_SUITE);
         assertThat(named).isEqualTo(SUITES);
+        assertThat(undecided)
+                .as("product files without a row")
+                .noneMatch(name -> name.matches("bundles/.*/src/main/.*"));
+    }
+
+    @Test
+    @Tag("slow") // The default build does not require Python.
+    void eachFileSelectsAtMostOneSuite(@TempDir Path directory) throws IOException, InterruptedException {
+        List<String> files = allFiles();
+        Process script = new ProcessBuilder(ROOT.resolve(".ci/changed").toString(), "--suites")
+                .redirectInput(Files.write(directory.resolve("paths"), files).toFile())
+                .redirectErrorStream(true)
+                .start();
+        List<String> lines = new String(script.getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .toList();
+        assertThat(script.waitFor()).as("the status after %s", lines).isZero();
+
+        Map<String, String> selected =
+                lines.stream().map(line -> line.split(" ", 2)).collect(toMap(cells -> cells[1], cells -> cells[0]));
+        assertThat(new TreeSet<>(selected.keySet())).isEqualTo(new TreeSet<>(files));
+        assertThat(selected.values()).allMatch(suite -> SUITES.contains(suite) || suite.equals(NO_SUITE));
+        Map.ofEntries(
+                        entry("bundles/nqueue-storage/src/main/*.java", "faults"),
+                        entry("bundles/replication/src/main/*.java", "faults"),
+                        entry("bundles/messaging/*/src/main/*.java", "jms"),
+                        entry("bundles/services/src/main/*.java", "hosts"),
+                        entry("karaf-assembly/pom.xml", "hosts"),
+                        entry("bundles/node/command/src/main/*.java", "upgrade"),
+                        entry("bundles/*/src/main/*/installer/*.java", "upgrade"),
+                        entry("*/DamageConditionsTest.java", "faults"),
+                        entry("*/ConsolePage.java", "manual"),
+                        entry("*/VotingTest.java", NO_SUITE),
+                        entry("docs/internals/ci.md", NO_SUITE))
+                .forEach((glob, suite) -> assertThat(files(glob))
+                        .as(glob)
+                        .map(file -> selected.get(Manual.name(file)))
+                        .containsOnly(suite));
+    }
+
+    @Test
+    void theManualListsEverySuite() {
         assertThat(groups("(?m)^\\| `(\\w+)` \\|.*\\|.*\\|$", read("docs/internals/ci.md")))
                 .containsExactlyInAnyOrderElementsOf(SUITES);
     }
@@ -204,7 +233,7 @@ class SuitesTest {
                 """;
         String junit4 = """
                 import org.junit.Test;
-                @Suite.SuiteClasses({Listed.class}) class ListTest {}
+                class ListTest { @TestFactory Object h() { return JUnit4.run(Listed.class); } }
                 class Listed { @Test void f() {} }
                 class Unlisted { @Test void g() {} }
                 """;
@@ -241,7 +270,22 @@ class SuitesTest {
     }
 
     private static List<Path> files(String glob) {
-        return Manual.files(Pattern.quote(glob).replace("*", "\\E.*\\Q"));
+        return Manual.files(regex(glob));
+    }
+
+    private static String regex(String glob) {
+        return Pattern.quote(glob).replace("*", "\\E.*\\Q");
+    }
+
+    /** The files of the repository. {@link Manual} omits the hidden directories. */
+    private static List<String> allFiles() throws IOException {
+        List<Path> files = new ArrayList<>(Manual.files(".*"));
+        for (String hidden : List.of(".ci", ".mvn")) {
+            try (Stream<Path> paths = Files.walk(ROOT.resolve(hidden))) {
+                paths.filter(Files::isRegularFile).forEach(files::add);
+            }
+        }
+        return files.stream().map(Manual::name).toList();
     }
 
     private static List<String> values(String element, String xml) {

@@ -29,6 +29,9 @@ final class TestSources {
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
     private static final Set<String> JQWIK = Set.of("Property", "Example");
 
+    /** A test of itests/karaf runs the cases of Pax Exam with this call. */
+    private static final Pattern JUNIT_4_RUN = Pattern.compile("JUnit4\\.run\\([^)]*");
+
     /** Each engine ignores the tags of the others. */
     private enum Engine {
         JUPITER,
@@ -92,8 +95,9 @@ final class TestSources {
                             .findAny()
                             .isPresent())
                     .forEach(inner -> run(new Type(owner.unit(), inner), context));
-            annotations(owner.tree().getModifiers(), Set.of("SuiteClasses"))
-                    .flatMap(list -> Manual.matches(Pattern.compile("(\\w+)\\.class"), list.toString()).stream())
+            tests(owner)
+                    .flatMap(test -> Manual.matches(JUNIT_4_RUN, test.toString()).stream())
+                    .flatMap(call -> Manual.matches(Pattern.compile("(\\w+)\\.class"), call.group()).stream())
                     .forEach(member -> find(owner, member.group(1)).ifPresent(found -> run(found, List.of())));
         }
     }

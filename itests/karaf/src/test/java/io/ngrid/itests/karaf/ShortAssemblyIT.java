@@ -1,9 +1,13 @@
 package io.ngrid.itests.karaf;
 
-import org.junit.runner.RunWith;
-import org.junit.runners.Suite;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /** The part of {@link AssemblyIT} that the default build runs: installation, JMX, injection and bundle updates. */
-@RunWith(Suite.class)
-@Suite.SuiteClasses({BootCase.class, JmxCase.class, ConsumerCase.class, ReplacementCase.class})
-public class ShortAssemblyIT {}
+class ShortAssemblyIT {
+    @TestFactory
+    List<DynamicTest> cases() {
+        return JUnit4.run(BootCase.class, JmxCase.class, ConsumerCase.class, ReplacementCase.class);
+    }
+}

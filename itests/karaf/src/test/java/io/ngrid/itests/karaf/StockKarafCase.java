@@ -23,7 +23,7 @@ import org.ops4j.pax.exam.spi.reactors.PerClass;
 /** Installs and uninstalls NGrid repeatedly in a stock Karaf. The process tests check that the KAR is complete. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
-public class StockKarafIT extends KarafTestSupport {
+public class StockKarafCase extends KarafTestSupport {
     {
         retry = new Retry(false); // do not retry a failed test
     }
@@ -50,7 +50,7 @@ public class StockKarafIT extends KarafTestSupport {
 
             featureService.uninstallFeature("ngrid");
             assertNull(findBundleByName("io.ngrid.node"));
-            await("threads have ended").atMost(Containers.TIMEOUT).until(StockKarafIT::threads, List::isEmpty);
+            await("threads have ended").atMost(Containers.TIMEOUT).until(StockKarafCase::threads, List::isEmpty);
         }
     }
 

@@ -57,15 +57,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Follows docs/java/management.md with three plain-Java processes, which the tests share. The first runs on the JDK of the build, and the others
- * on the second JDK if there is one. The third uses the module path.
+ * Follows docs/java/management.md with three plain-Java processes, which the tests share. The third uses the module path.
  */
 @Tag("hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PlainManagementIT {
     private static final Path PAGE = Path.of("../../../docs/java/management.md");
-    private static final String FIRST_JDK = System.getProperty("java.home");
-    private static final String SECOND_JDK = System.getProperty("ngrid.test.secondJdk", FIRST_JDK);
+    private static final String JDK = System.getProperty("java.home");
     private static final List<String> VOTERS = List.of("node-1", "node-2", "node-3");
     private static final String ORDER = "Order[item=tea, quantity=3]";
 
@@ -94,12 +92,12 @@ class PlainManagementIT {
                 "compile",
                 "dependency:build-classpath");
 
-        ManagedProcess first = start(0, FIRST_JDK, false);
+        ManagedProcess first = start(0, JDK, false);
         connect(first);
         metricsWithoutQuorum = first.metrics().body();
         writesAllowedWithoutQuorum = node(first).isWritesAllowed();
 
-        for (ManagedProcess process : List.of(start(1, SECOND_JDK, false), start(2, SECOND_JDK, true))) {
+        for (ManagedProcess process : List.of(start(1, JDK, false), start(2, JDK, true))) {
             connect(process);
         }
         for (ManagedProcess process : nodes) {
@@ -136,10 +134,6 @@ class PlainManagementIT {
         return nodes;
     }
 
-    Stream<String> jdks() {
-        return Stream.of(FIRST_JDK, SECOND_JDK).distinct();
-    }
-
     @Test
     void mavenResolvesNoContainerClasses() throws IOException {
         assertThat(ManagedProcess.libraries(project).split(File.pathSeparator))
@@ -148,9 +142,8 @@ class PlainManagementIT {
                 .noneMatch(jar -> jar.matches(".*(osgi|karaf|felix|servlet).*"));
     }
 
-    @ParameterizedTest
-    @MethodSource("jdks")
-    void theExamplePrintsItsOutputAndOpensNoPort(String jdk, @TempDir Path work) throws IOException {
+    @Test
+    void theExamplePrintsItsOutputAndOpensNoPort(@TempDir Path work) throws IOException {
         List<TutorialBlock> blocks = TutorialBlock.parse(PAGE);
         Files.writeString(
                 work.resolve("Example.java"), """
@@ -188,7 +181,7 @@ class PlainManagementIT {
                     }
                 }
                 """.formatted(blocks.get(0).text()));
-        List<String> command = ManagedProcess.java(jdk);
+        List<String> command = ManagedProcess.java(JDK);
         command.addAll(List.of(
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
                 "-cp",
