@@ -142,23 +142,6 @@ record LoadPlan(
                 : 0;
     }
 
-    /** A disk writes nothing during an fsync, and the windows aim for one in each 100 ms of writing. */
-    double usableShare() {
-        return diskRate == Bandwidth.UNLIMITED ? portShare() : 100.0 * MILLI / (100 * MILLI + fsyncNanos);
-    }
-
-    /**
-     * Each node sends elements that outlast the election timeout one at a time, and a follower's acknowledgements wait behind its element. If
-     * all followers happen to send theirs together, the leader's port is therefore idle until these have arrived.
-     */
-    double portShare() {
-        if (calls != Calls.OFFERS || portNanos(elementBytes) <= ELECTION_TIMEOUT) {
-            return 1;
-        }
-        double copiesSent = callers() * (nodes - 1.0);
-        return copiesSent / (copiesSent + Math.min(callingNodes, nodes - 1));
-    }
-
     /** The longest delay of a renewal that has reached the leader [R8]. The manual adds the time for one element on its way there. */
     long renewalDelayNanos() {
         return 2 * ELECTION_TIMEOUT + (callers() + 2) * transferNanos(Math.max(elementBytes, 64 << 10));

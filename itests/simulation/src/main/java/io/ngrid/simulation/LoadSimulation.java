@@ -31,16 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The epoch does not change, except for a handback after the fault, and every node keeps its locks. If a disk needs
  * an election timeout for two elements, the leader may also transfer leadership once and get it back.
  *
- * <p>The callers that limit themselves use at least half of the leader's port or disk, and a load above that capacity
- * uses at least 70 %. That excludes the time in which the port waits for the followers' next elements, if each
- * outlasts the election timeout. For a disk, it excludes one fsync for each 100 ms of writing.
- *
- * <p>At least 80 % of the measured rate, or of a lower offered one, completes. That wait for the followers is excluded here too,
- * because it depends on their phases, which can differ from those in the control. After a broken link, the stranded voter
- * must catch up while the load continues, and the rate is measured after that. The entries by which a voter
- * catches up during a measurement count too, up to a third of the total. A caller whose node has lost leadership, and
- * which sends one element at a time, is allowed the time of the additional copy. After the fault, the larger of these
- * two allowances also applies to the 70 %.
+ * <p>Every measurement completes at least half of what the leader's port or disk can carry, or half of a lower offered load. The
+ * entries by which a voter catches up meanwhile count too, up to a third of the total [R7]. After a broken link, the stranded voter must
+ * catch up while the load continues, and the rate is measured after that.
  *
  * <p>No call has an unknown outcome. Before the fault, a caller that can be blocked sees no error at all, unless other
  * nodes compete with it. Each of those may cost one rejected call, or 32 KiB of small calls.
@@ -50,13 +43,11 @@ import org.jspecify.annotations.Nullable;
  * settled [S3].
  */
 final class LoadSimulation {
-    private static final double MIN_GOODPUT = 0.8;
-
-    /** The share of the port or disk that an overload must use. Without it, a slow product would pass, because it slows the control too. */
-    private static final double MIN_UTILIZATION = 0.7;
-
-    /** The same for the control. With one element at a time, a follower leaves the leader's port idle for a third of the time. */
-    private static final double MIN_CONTROL_UTILIZATION = 0.5;
+    /**
+     * The floor for all plans and phases. It refers to the hardware, because a slow product would slow the control too. It leaves room
+     * for fsyncs and for a port that is idle between large elements, so that the check needs no model of how the product schedules them.
+     */
+    private static final double MIN_UTILIZATION = 0.5;
 
     private static final int CONTROL_BYTES = 512 << 10;
 
@@ -107,13 +98,12 @@ final class LoadSimulation {
         callers.forEach(caller -> caller.limitTo(Math.max(1, CONTROL_BYTES / plan.callers() / plan.elementBytes())));
         cluster.time().runFor(plan.renewalDelayNanos());
         long control = measure("control");
-        requireUtilization("in the control", control, MIN_CONTROL_UTILIZATION);
+        requireUtilization("in the control", control, plan.capacity());
 
         callers.forEach(caller -> caller.offer(plan.factor() * control * SECOND / plan.periodNanos() / callers.size()));
         cluster.time().runFor(2 * plan.operationTimeoutNanos());
         long refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0);
-        Rate before = checkSteadyLoad("before the fault", control, epoch, shortLeases);
-        requireUtilizationByOverload("before the fault", before.completed(), control, 1);
+        checkSteadyLoad("before the fault", control, epoch, shortLeases);
         refused = sum(caller -> caller.isPaced() ? caller.notExecuted : 0) - refused;
         // Another node's growing share can shrink a window below the calls that it has already admitted. Small calls
         // then fail as a batch.
@@ -132,20 +122,8 @@ final class LoadSimulation {
                     epoch() <= epoch + (harmless ? 0 : 3),
                     "[E8]",
                     "one fault has caused " + (epoch() - epoch) + " epochs");
-            double forwarded = shareAfterForwarding();
-            Rate after = checkSteadyLoad("after the fault", (long) (control * forwarded), epoch(), longLeases);
-            requireUtilizationByOverload(
-                    "after the fault", after.completed(), control, Math.min(forwarded, after.shareOfWrites()));
+            checkSteadyLoad("after the fault", control, epoch(), longLeases);
         }
-    }
-
-    /**
-     * A fault can turn the leader's caller into a follower's, and a saturated port delays the handback. With one element at a time, it then also waits for the copy to the
-     * leader, even if it limits itself.
-     */
-    private double shareAfterForwarding() {
-        boolean forwards = plan.callingNodes() == 0 && callers.get(0).node == leader && !leader.isLeader();
-        return forwards && CONTROL_BYTES / plan.elementBytes() < 2 ? (plan.nodes() - 1.0) / plan.nodes() : 1;
     }
 
     /** After an election, the resent calls take up to one timeout, and those that wait for them can still time out. */
@@ -216,23 +194,15 @@ final class LoadSimulation {
         }
     }
 
-    private void requireUtilizationByOverload(String phase, long completed, long control, double share) {
-        if (plan.factor() * control >= plan.capacity()) {
-            requireUtilization(phase, completed, MIN_UTILIZATION * plan.usableShare() * share);
-        }
-    }
-
-    private void requireUtilization(String phase, long completed, double share) {
+    private void requireUtilization(String phase, long completed, double possible) {
         require(
-                completed >= share * plan.capacity(),
+                completed >= MIN_UTILIZATION * possible,
                 "[R8]",
-                completed + " calls complete " + phase + ", and the port or disk allows " + plan.capacity());
+                completed + " calls complete " + phase + ", and the load and the port or disk allow "
+                        + Math.round(possible));
     }
 
-    /** The calls that a measurement has completed, and the share of the capacity that a catch-up has left to them. */
-    private record Rate(long completed, double shareOfWrites) {}
-
-    private Rate checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
+    private void checkSteadyLoad(String phase, long control, long epoch, List<LoadLock> locks) {
         long unknown = sum(caller -> caller.unknown);
         SimulatedNode highest = healthy.get(healthy.size() - 1);
         boolean led = highest.isLeader();
@@ -251,17 +221,11 @@ final class LoadSimulation {
                 epoch() == epoch + handbacks || transferred,
                 "[E8]",
                 "the load has caused " + (epoch() - epoch) + " epochs " + phase);
-        double attainable = plan.portShare() < 1 ? plan.portShare() * plan.capacity() : control;
-        double expected = MIN_GOODPUT * Math.min(attainable, Math.min(1, plan.factor()) * control) * share;
-        require(
-                completed >= expected,
-                "[R8]",
-                completed + " calls complete " + phase + ", and " + control + " in the control");
+        requireUtilization(phase, completed, Math.min(plan.capacity(), plan.factor() * control) * share);
         require(unknown == 0, "[R8]", unknown + " calls have an unknown outcome " + phase);
         for (LoadLock lock : locks) {
             require(lock.isHeld() || !healthy.contains(lock.node), "[R8]", lock.node + " has lost its lock " + phase);
         }
-        return new Rate(completed, share);
     }
 
     /** The saturation itself can leave a voter behind. Its catch-up then takes a part of the capacity, and a full one takes a third [R7]. */
