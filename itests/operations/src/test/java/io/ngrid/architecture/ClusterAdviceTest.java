@@ -24,6 +24,7 @@ import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.karaf.shell.support.CommandException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,7 +164,10 @@ class ClusterAdviceTest {
                     .singleElement()
                     .satisfies(finding -> assertThat(finding.advice()).contains("ngrid:node-promote node-1 "));
 
-            runOnceAccepted(nodes.node(3), printed(advice, "node-promote"));
+            String promotion = printed(advice, "node-promote");
+            eventually()
+                    .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
+                    .untilAsserted(() -> run(nodes.node(3), promotion));
 
             eventually().until(() -> status(nodes.node(3)).quorums().mayFail() == 1);
             assertThat(findings(nodes.node(3), "disk-replaced")).isEmpty();
@@ -192,7 +197,8 @@ class ClusterAdviceTest {
                                 text -> text.contains("ngrid:force-recover"));
             }
 
-            String report = runOnceAccepted(nodes.node(2), printed(advice, "force-recover"));
+            String report = runOnceAccepted(
+                    nodes.node(2), printed(advice, "force-recover"), "has just started", "recovery is not needed");
             assertThat(run(nodes.node(2), printed(report, "force-recover --"))).contains("at its next start");
             NGridNode recovered = nodes.start(2);
 
@@ -212,7 +218,7 @@ class ClusterAdviceTest {
             queue(node).add("later");
 
             run(node, printed(refusal(node, "ngrid:level-raise"), "lock-break"));
-            runOnceAccepted(node, "ngrid:level-raise");
+            runOnceAccepted(node, "ngrid:level-raise", "not accepting writes");
 
             nodes.awaitReady();
             assertThat(queue(node)).containsExactly("kept", "later");
@@ -299,11 +305,12 @@ class ClusterAdviceTest {
                 .with(config -> config.heartbeat(Duration.ofMillis(50)));
     }
 
-    /** For commands that are refused until the cluster has settled. */
-    private static String runOnceAccepted(NGridNode node, String line) {
+    /** Repeats a command while its refusal contains one of the texts. */
+    private static String runOnceAccepted(NGridNode node, String line, String... refusals) {
         return eventually()
                 .pollInterval(Duration.ofMillis(200))
-                .ignoreExceptionsInstanceOf(CommandException.class)
+                .ignoreExceptionsMatching(e -> e instanceof CommandException
+                        && Stream.of(refusals).anyMatch(String.valueOf(e.getMessage())::contains))
                 .until(() -> run(node, line), Objects::nonNull);
     }
 

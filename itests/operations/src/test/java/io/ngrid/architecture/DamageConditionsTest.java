@@ -14,6 +14,7 @@ import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
@@ -59,7 +60,9 @@ class DamageConditionsTest {
 
         WatchedNode restarted = start(1, refilled.disk);
         String advice = awaitFinding(restarted, KEPT, "votes again").advice();
-        eventually().ignoreExceptions().untilAsserted(() -> run(other, printed(advice, "node-promote")));
+        eventually()
+                .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
+                .untilAsserted(() -> run(other, printed(advice, "node-promote")));
 
         restarted.awaitEndOf(KEPT);
         assertThat(restarted.disk.files()).noneMatch(path -> path.startsWith("kept-"));
@@ -182,7 +185,9 @@ class DamageConditionsTest {
         String deletion =
                 awaitFinding(refilled, "element-damaged", "sequence 1").advice();
 
-        eventually().ignoreExceptions().untilAsserted(() -> run(refilled, printed(advice, "node-promote")));
+        eventually()
+                .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
+                .untilAsserted(() -> run(refilled, printed(advice, "node-promote")));
         awaitFinding(refilled, KEPT, "lacks no element");
         started.get(1).close();
         awaitFinding(refilled, "element-damaged", "node-2 could not be asked");

@@ -32,6 +32,7 @@ import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
@@ -147,7 +148,7 @@ class LiveConditionsTest {
     private static void promote(WatchedNode leader, WatchedNode learner) {
         eventually().until(learner.node::canServe);
         eventually()
-                .ignoreExceptionsInstanceOf(IllegalStateException.class)
+                .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
                 .untilAsserted(() -> leader.view.promote(learner.node.id()));
     }
 

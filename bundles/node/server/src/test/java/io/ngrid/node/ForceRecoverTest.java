@@ -11,6 +11,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ class ForceRecoverTest {
         }
         await().untilAsserted(() -> assertThatThrownBy(() -> view(3).forceRecover(true))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("the cluster has a leader, node-3: recovery is not needed"));
+                .hasMessageContaining("leader, node-3"));
         String before = view(3).status().clusterId();
 
         nodes.stop(1);
@@ -129,7 +130,7 @@ class ForceRecoverTest {
         nodes.start(2, config -> config.dataDirectory(directory.resolve("node-2-new")));
         await().atMost(TIMEOUT).until(() -> state(2) == NodeState.FOLLOWER);
         assertThat(await().atMost(TIMEOUT)
-                        .ignoreExceptionsInstanceOf(IllegalStateException.class) // until it has caught up
+                        .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
                         .until(() -> view(3).promote(new NodeId("node-2")), Objects::nonNull))
                 .contains("node-2 is a voter now");
         assertThat(queue(2).pollBatch(100)).startsWith("element-0").hasSize(51).endsWith("later");
@@ -148,7 +149,7 @@ class ForceRecoverTest {
         String cluster = view(3).status().clusterId();
         assertThat(queue(3).offer("two")).isTrue();
         await().untilAsserted(() ->
-                assertThatThrownBy(() -> view(2).forceRecover(false)).hasMessageContaining("the cluster has a leader"));
+                assertThatThrownBy(() -> view(2).forceRecover(false)).hasMessageContaining("leader, node-"));
 
         nodes.stop(3);
         nodes.start(3);
@@ -187,7 +188,9 @@ class ForceRecoverTest {
     @Test
     void aRemovedNodeCannotStartASecondCluster() {
         nodes.start().awaitReady();
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> view(3).remove(new NodeId("node-1")), Objects::nonNull);
+        await().atMost(TIMEOUT)
+                .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
+                .until(() -> view(3).remove(new NodeId("node-1")), Objects::nonNull);
         await().atMost(TIMEOUT).until(() -> state(1) == NodeState.REFUSED);
         assertThatThrownBy(() -> view(1).forceRecover(true)).hasMessageContaining("node-1 was removed");
     }

@@ -12,6 +12,7 @@ import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.SetupProblem;
+import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -55,11 +56,13 @@ class RememberedMembersTest {
             NodeId removed = id(old);
             nodes.start(added);
             await().atMost(Timeouts.HANG)
-                    .ignoreExceptions() // until it has caught up and the leader is ready
+                    // A promotion that an election has interrupted can take effect before this node learns of it.
+                    .ignoreExceptionsMatching(e -> MembershipChanges.isPrematureOrMeetsElection(e)
+                            || String.valueOf(e.getMessage()).contains("a voter already"))
                     .until(() -> nodes.node(added).members().contains(id(added))
                             || !view(added).promote(id(added)).isEmpty());
             await().atMost(Timeouts.HANG)
-                    .ignoreExceptions()
+                    .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
                     .until(() -> view(added).remove(removed), Objects::nonNull);
             assertThat(problems(added)).isEmpty();
             nodes.stop(old);
@@ -105,8 +108,7 @@ class RememberedMembersTest {
         nodes.stop(4);
         await().atMost(Timeouts.HANG).until(() -> peers(3).stream().anyMatch(peer -> !peer.connected()));
         assertThat(await().atMost(Timeouts.HANG)
-                        .ignoreExceptionsMatching(
-                                e -> String.valueOf(e.getMessage()).contains("try again"))
+                        .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
                         .until(() -> view(1).remove(id(4)), Objects::nonNull))
                 .startsWith("node-4 is removed");
         assertThat(view(3).statusNow().peers()).noneMatch(peer -> peer.role() == MemberRole.LEARNER);

@@ -78,7 +78,7 @@ class ManagementSizesTest {
         assertThatThrownBy(() -> local.askPeer(asked, "" + 17 * MIB).join()).isInstanceOf(CompletionException.class);
 
         await().failFast(() -> !cluster.node(2).canServe())
-                .ignoreExceptions()
+                .ignoreExceptionsInstanceOf(CompletionException.class)
                 .until(() -> local.askPeer(asked, "1").join().equals("x"));
     }
 

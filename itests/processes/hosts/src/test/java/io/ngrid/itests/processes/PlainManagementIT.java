@@ -19,6 +19,7 @@ import io.ngrid.management.FindingInfo;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.Ports;
 import java.io.File;
 import java.io.IOException;
@@ -252,7 +253,8 @@ class PlainManagementIT {
             await().until(added::canServe);
 
             // A promotion is refused until the leader has seen the learner catch up.
-            await().ignoreExceptionsInstanceOf(IllegalStateException.class).untilAsserted(() -> node.promote(id));
+            await().ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
+                    .untilAsserted(() -> node.promote(id));
             await().untilAsserted(() -> assertThat(node.getVoters()).contains(id));
             node.remove(id);
             await().untilAsserted(() -> assertThat(node.getVoters()).containsExactlyInAnyOrderElementsOf(VOTERS));
