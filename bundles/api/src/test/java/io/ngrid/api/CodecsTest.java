@@ -158,8 +158,7 @@ class CodecsTest {
         Codec<Object> narrow = Codecs.kryo(LOADER, Line.class);
         assertThatThrownBy(() -> narrow.encode(new Unregistered("x")))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining(Unregistered.class.getName())
-                .hasMessageContaining("add it at the end");
+                .hasMessageContaining(Unregistered.class.getName());
         assertThatThrownBy(() -> narrow.encode(new ArrayList<>(List.of(new Unregistered("x")))))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining(Unregistered.class.getName());

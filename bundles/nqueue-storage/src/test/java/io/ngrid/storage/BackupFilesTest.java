@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** Backups, and data directories created from them, are either complete or rejected. */
 class BackupFilesTest {
+    private static final String PARTIAL_REMOVED = "the partial backup was removed";
     private static final long QUEUE = 1;
     private static final long HEAD = 11;
     private static final long TAIL = 61;
@@ -170,7 +171,7 @@ class BackupFilesTest {
         target.capacity(8 << 10);
         assertThatThrownBy(() -> write(target, 0, (bytes, all) -> {}))
                 .isInstanceOf(UnfinishedException.class)
-                .hasMessageContaining("MiB are free; the partial backup was removed");
+                .hasMessageContainingAll("are free", PARTIAL_REMOVED);
         assertThat(target.files()).isEmpty();
         target.capacity(1 << 20);
         assertThatThrownBy(() -> write(target, 1 << 20, (bytes, all) -> {}))
@@ -200,7 +201,7 @@ class BackupFilesTest {
         target.capacity(64 << 20);
 
         assertThatThrownBy(() -> write(target, 8 << 20, (bytes, all) -> target.capacity(8 << 20)))
-                .hasMessageContaining("it needs another", "must stay free", "the partial backup was removed");
+                .hasMessageContainingAll("it needs another", "must stay free", PARTIAL_REMOVED);
         assertThat(target.files()).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.Refusals.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -72,7 +73,7 @@ class CheckpointTest {
         failing.failForce(path -> path.endsWith(".log"), 1);
         assertThatThrownBy(() -> osModel.checkpoint(false)).isInstanceOf(StorageException.class);
         osModel.append(1);
-        assertThatThrownBy(osModel::flush).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(osModel::flush).hasMessageContaining(STOPPED);
     }
 
     @Test
@@ -118,8 +119,7 @@ class CheckpointTest {
         // The fault is over, so a second fsync of the directory would succeed.
         assertThatThrownBy(() -> model.group.saveHistories(List.of())).isInstanceOf(StorageException.class);
         assertThatThrownBy(() -> model.group.saveClock(SavedClock.NONE)).isInstanceOf(StorageException.class);
-        assertThatThrownBy(() -> model.group.checkpoints().publish())
-                .hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> model.group.checkpoints().publish()).hasMessageContaining(STOPPED);
     }
 
     @Test
@@ -127,7 +127,7 @@ class CheckpointTest {
         fill(100);
         disk.failForce(path -> path.contains("gen-1/checkpoint-"), 1);
         assertThatThrownBy(() -> model.checkpoint(false)).isInstanceOf(StorageException.class);
-        assertThatThrownBy(() -> model.checkpoint(false)).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> model.checkpoint(false)).hasMessageContaining(STOPPED);
     }
 
     /** Regression from a simulation: deleting old segments failed, and the next checkpoint reused their directory. */
@@ -140,7 +140,7 @@ class CheckpointTest {
         model.group.checkpoints().write(model.freeze(), out -> out.writeInt(0), model.liveBodies());
         disk.failForce(path -> path.matches("group-0/gen-1/queues/[0-9]+"), 1);
         assertThatThrownBy(() -> model.group.checkpoints().publish()).isInstanceOf(StorageException.class);
-        assertThatThrownBy(() -> model.checkpoint(false)).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> model.checkpoint(false)).hasMessageContaining(STOPPED);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.Refusals.FSYNC_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,7 +73,7 @@ class GroupShortageTest {
 
         assertThatThrownBy(model.group::close)
                 .isExactlyInstanceOf(StorageException.class)
-                .hasMessageContaining("fsync failed");
+                .hasMessageContaining(FSYNC_FAILED);
         assertThat(disk.openDescriptors()).isZero();
     }
 

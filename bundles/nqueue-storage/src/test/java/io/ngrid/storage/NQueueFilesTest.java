@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the creation, compaction, recovery and deletion of a queue's files. */
 class NQueueFilesTest {
+    private static final String WAS_SYNCED = "had been synced";
     private static final byte[] BODY = new byte[100];
     private static final int SEGMENT = 4000;
 
@@ -278,7 +279,7 @@ class NQueueFilesTest {
         MemoryDisk corrupted = disk.copy();
         corrupted.flipBit(rolled, forced - 20, 1);
         Throwable thrown = catchThrowable(() -> open(corrupted, Durability.OS));
-        assertThat(thrown).hasMessageContaining("had been synced");
+        assertThat(thrown).hasMessageContaining(WAS_SYNCED);
         FileLayout.assertCorruptionAt(thrown, rolled, disk.content(rolled), forced - 20);
         MemoryDisk torn = disk.copy();
         torn.flipBit(rolled, forced + 20, 1);
@@ -389,7 +390,7 @@ class NQueueFilesTest {
         assertThat(report.isSound()).isFalse();
         assertThat(report.problems()).extracting(p -> p.file()).containsExactly(second, last);
         assertThat(report.problems()).extracting(p -> p.offset()).containsExactly(offset, (long) SegmentHeader.BYTES);
-        assertThat(report.problems().get(1)).hasMessageContaining("proves that it had been synced");
+        assertThat(report.problems().get(1)).hasMessageContaining(WAS_SYNCED);
         assertThat(disk.counters().writes()).isEqualTo(writes);
         disk.delete("cursor");
         assertThat(NQueue.verify(disk).problems()).extracting(p -> p.file()).startsWith("cursor");

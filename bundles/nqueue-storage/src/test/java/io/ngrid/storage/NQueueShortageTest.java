@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.Refusals.FSYNC_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -339,8 +340,8 @@ class NQueueShortageTest {
         assertThatThrownBy(queue::size).isExactlyInstanceOf(StorageException.class);
 
         long forces = disk.counters().forces();
-        assertThatThrownBy(queue::sync).hasMessageContaining("fsync failed");
-        assertThatThrownBy(queue::close).hasMessageContaining("fsync failed");
+        assertThatThrownBy(queue::sync).hasMessageContaining(FSYNC_FAILED);
+        assertThatThrownBy(queue::close).hasMessageContaining(FSYNC_FAILED);
         assertThat(disk.counters().forces()).isEqualTo(forces);
         try (NQueue reopened = NQueue.open(disk.crash(Loss.ALL), small(durability))) {
             assertThat(drain(reopened)).startsWith(1, 2);

@@ -1,5 +1,6 @@
 package io.ngrid.storage;
 
+import static io.ngrid.storage.Refusals.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -260,8 +261,7 @@ class NodeStorageTest {
         disk.failForce(path -> path.equals("group-0/vote"), 1);
         assertThatThrownBy(() -> group.votes().write(new Vote(2, null))).isInstanceOf(StorageException.class);
         long writes = disk.counters().writes();
-        assertThatThrownBy(() -> group.votes().write(new Vote(2, null)))
-                .hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> group.votes().write(new Vote(2, null))).hasMessageContaining(STOPPED);
         assertThat(disk.counters().writes()).isEqualTo(writes);
         assertThat(group.votes().read()).isEqualTo(new Vote(1, null));
     }

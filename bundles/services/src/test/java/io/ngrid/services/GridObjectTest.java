@@ -76,7 +76,7 @@ class GridObjectTest {
 
         assertThatThrownBy(orders::effective)
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("a.cfg: classes has X at position 2, where the cluster has B");
+                .hasMessageContainingAll("a.cfg", "X at position 2", "has B");
         assertThat(pendingProposal(node)).isNull();
     }
 

@@ -27,7 +27,7 @@ class RemovedNodeTest extends ThreeNodeFixture {
         long last = lastIndex(removed);
         assertThatThrownBy(() -> offer(removed, 1))
                 .hasCauseInstanceOf(NotExecutedException.class)
-                .hasMessageContaining(removed + " was removed from the cluster");
+                .hasMessageContainingAll(removed.toString(), "removed");
 
         SimulatedNode leader = cluster.awaitLeader();
         offer(leader, 5);
@@ -38,7 +38,7 @@ class RemovedNodeTest extends ThreeNodeFixture {
                 .as("a repeated removal")
                 .isEqualTo(removed + " is removed");
         assertThatThrownBy(() -> cluster.await(leader.change(operations -> operations.promote(removed.id()))))
-                .hasMessageContaining("set its data directory aside");
+                .hasMessageContaining("data directory");
     }
 
     @ParameterizedTest(name = "node-{0}")

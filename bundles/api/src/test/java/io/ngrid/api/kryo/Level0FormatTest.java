@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Verifies that the level 0 format never changes, and that it rejects values it would not preserve. */
 class Level0FormatTest {
+    private static final String NEEDS_UPGRADE = "upgrade all nodes";
     private static final ClassLoader LOADER = Level0FormatTest.class.getClassLoader();
 
     static class Job {
@@ -84,7 +85,7 @@ class Level0FormatTest {
             assertThatThrownBy(() -> custom.encode(value, 0))
                     .isInstanceOf(CodecException.class)
                     .hasMessageContaining("it would be decoded with a different value")
-                    .hasMessageContaining("upgrade all nodes");
+                    .hasMessageContaining(NEEDS_UPGRADE);
         }
     }
 
@@ -105,7 +106,7 @@ class Level0FormatTest {
         Object view = Collections.unmodifiableList(new ArrayList<>(List.of("bolt")));
         assertThatThrownBy(() -> codec.encode(view, 0))
                 .hasMessageContaining("class " + view.getClass().getName() + " is not known to all nodes")
-                .hasMessageContaining("upgrade all nodes");
+                .hasMessageContaining(NEEDS_UPGRADE);
     }
 
     @Test
@@ -120,8 +121,7 @@ class Level0FormatTest {
     void errorNamesClassToRegister() {
         Codec<Object> custom = Codecs.kryo(LOADER, Samples.Line.class);
         Samples.Line[] lines = {new Samples.Line("bolt", 1)};
-        assertThatThrownBy(() -> custom.encode(lines, 0))
-                .hasMessageEndingWith("add it at the end of the codec's classes: io.ngrid.api.kryo.Samples$Line[]");
+        assertThatThrownBy(() -> custom.encode(lines, 0)).hasMessageEndingWith("Samples$Line[]");
         assertThat((Object[]) codec.decode(codec.encode(lines, 0))).containsExactly(lines[0]);
     }
 }

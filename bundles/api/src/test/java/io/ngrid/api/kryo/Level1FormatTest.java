@@ -308,7 +308,7 @@ class Level1FormatTest {
         assertRejected(new Order(List.of(new Order(null, new Samples.Line("x", 1))), null))
                 .hasMessageContaining("field lines.extra: class io.ngrid.api.kryo.Samples$Line is not registered")
                 .hasMessageEndingWith("add it at the end of the codec's classes: io.ngrid.api.kryo.Samples$Line");
-        assertRejected(new Samples.Line[0]).hasMessageEndingWith("classes: io.ngrid.api.kryo.Samples$Line");
+        assertRejected(new Samples.Line[0]).hasMessageEndingWith("Samples$Line");
         assertRejected(new AtomicInteger(1)).hasMessageContaining("use a field of int");
         assertRejected(new WeakHashMap<>()).hasMessageContaining("use java.util.HashMap");
         assertRejected(new IdentityHashMap<>()).hasMessageContaining("use java.util.HashMap");

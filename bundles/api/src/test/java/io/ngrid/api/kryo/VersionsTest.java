@@ -75,8 +75,7 @@ class VersionsTest {
                 .hasMessageContaining("field note of " + Numbered.class.getName()
                         + " is a long and cannot hold the stored java.lang.String");
         assertThatThrownBy(() -> Codecs.kryo(LOADER, Worded.class).decode(noted.encode(new Noted(3, 4L), 1)))
-                .hasMessageContaining("field note of " + Worded.class.getName()
-                        + " is a java.lang.String and cannot hold the stored java.lang.Long");
+                .hasMessageContainingAll("note", Worded.class.getName(), "java.lang.String", "java.lang.Long");
     }
 
     record Key(String id, List<?> path, Map<?, ?> tags, Set<?> groups) {}

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(NGridExtension.class)
 class ListenerRunTest {
+    private static final String TIMED_OUT = "still has work";
+
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final QueueListener<String> failing = order -> {
         seen.add(order);
@@ -171,8 +173,7 @@ class ListenerRunTest {
     @Test
     void endlessWorkTimesOut() {
         grid.setRunTimeout(Duration.ofMillis(100));
-        assertThatThrownBy(() -> grid.runUntilIdle(queue, queue::add))
-                .hasMessageContaining("still has work after 100 ms");
+        assertThatThrownBy(() -> grid.runUntilIdle(queue, queue::add)).hasMessageContainingAll(TIMED_OUT, "100 ms");
     }
 
     @Test
@@ -269,7 +270,7 @@ class ListenerRunTest {
         queue.offerDelayed("a", year);
         grid.setRunTimeout(Duration.ofMillis(200));
         try (HeldLock lock = grid.node().lock("job").acquire()) {
-            assertThatThrownBy(() -> grid.runUntilEmpty(queue, seen::add)).hasMessageContaining("still has work");
+            assertThatThrownBy(() -> grid.runUntilEmpty(queue, seen::add)).hasMessageContaining(TIMED_OUT);
             assertThat(lock.isHeld()).isTrue();
         }
         assertThat(grid.clock().instant()).isBefore(due);

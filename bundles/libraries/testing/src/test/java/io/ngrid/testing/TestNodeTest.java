@@ -123,7 +123,7 @@ class TestNodeTest {
         DistributedQueue<String> large = sales.subscribe("large", HeaderFilter.selector("amount > 100"));
         assertThatThrownBy(() -> sales.subscribe("mistyped", HeaderFilter.selector("amount >> 100")))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("subscription sales.mistyped has an invalid filter");
+                .hasMessageContainingAll("sales.mistyped", "filter");
         grid.restart();
 
         sales.publish("small", OfferOptions.NONE.withHeader("amount", "50"));

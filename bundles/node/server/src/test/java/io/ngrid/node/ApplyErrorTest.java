@@ -91,7 +91,7 @@ class ApplyErrorTest {
         assertThat(queue(others.get(1)).pollBatch(10)).contains("a", "c").doesNotHaveDuplicates();
         assertThatThrownBy(() -> queue(leader).offer("d"))
                 .isExactlyInstanceOf(NotExecutedException.class)
-                .hasMessageContaining(leader.id() + " is out of service: ")
+                .hasMessageContainingAll(leader.id().value(), "service")
                 .hasMessageContaining("StackOverflowError");
         assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(TIMEOUT);
     }

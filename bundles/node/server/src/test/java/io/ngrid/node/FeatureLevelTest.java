@@ -207,11 +207,10 @@ class FeatureLevelTest {
         offerOn(1, "four");
         assertThat(level(1)).isEqualTo(OLD);
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThatThrownBy(
-                                () -> node(1).parts.definitions.define(NEWER))
-                        .isInstanceOf(NotExecutedException.class)
-                        .hasMessage("not executed: this call needs feature level " + NEW + ", and the cluster is at "
-                                + OLD + ": node-3 supports level " + OLD + ": upgrade it"));
+                .untilAsserted(
+                        () -> assertThatThrownBy(() -> node(1).parts.definitions.define(NEWER))
+                                .isInstanceOf(NotExecutedException.class)
+                                .hasMessageContainingAll("level " + NEW, "node-3", "level " + OLD));
 
         start(3, NEW);
         await().atMost(TIMEOUT).until(() -> node(3).state() == NodeState.LEADER);

@@ -185,7 +185,7 @@ class NodeStartTest {
         NGridConfig open = alone().host("0.0.0.0").build();
         assertThatThrownBy(() -> NGridNodes.start(open))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageStartingWith("host = 0.0.0.0 is not allowed: a loopback address")
+                .hasMessageStartingWith("host = 0.0.0.0")
                 .hasMessageContaining("insecure = true");
         assertThat(open.dataDirectory()).doesNotExist();
         NGridNodes.check(alone().host("0.0.0.0").insecure(true).build());

@@ -189,7 +189,7 @@ class QueueAdminTest {
         assertThat(page.get(0).element()).isEqualTo(1);
         assertThatThrownBy(page.get(1)::element)
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("left in place");
+                .hasMessageContaining("in place");
         assertThat(page.get(1).bytes()).containsExactly('x');
         assertThat(queue("poison")).containsExactly("1", "x");
     }

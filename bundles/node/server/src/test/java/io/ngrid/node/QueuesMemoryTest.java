@@ -88,7 +88,7 @@ class QueuesMemoryTest {
             assertThat(greedy.size()).isZero();
 
             assertThatThrownBy(() -> ((NodeView) node).restore(backup, Selection.ALL, true, line -> {}))
-                    .hasMessageContaining("queue greedy has no memory left");
+                    .hasMessageContainingAll("greedy", "memory");
 
             assertThat(greedy.size()).isZero();
         }

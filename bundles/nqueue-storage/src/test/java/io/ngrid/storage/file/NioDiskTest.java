@@ -25,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NioDiskTest {
+    private static final String VANISHED = "deleted, moved or replaced";
+
     @TempDir
     Path directory;
 
@@ -250,7 +252,7 @@ class NioDiskTest {
 
             file.write(new ByteBuffer[] {bytes("one")}, 0);
 
-            assertThatThrownBy(file::force).hasMessageContaining("deleted, moved or replaced");
+            assertThatThrownBy(file::force).hasMessageContaining(VANISHED);
             assertThat(disk.exists("f")).isFalse();
         }
     }
@@ -267,7 +269,7 @@ class NioDiskTest {
                 Files.createFile(directory.resolve("a/b/g"));
             }
 
-            assertThatThrownBy(file::force).hasMessageContaining("deleted, moved or replaced");
+            assertThatThrownBy(file::force).hasMessageContaining(VANISHED);
         }
     }
 
@@ -275,7 +277,7 @@ class NioDiskTest {
     void doesNotRecreateDeletedRoot() throws IOException {
         Files.delete(directory.resolve("a/b"));
 
-        assertThatThrownBy(() -> disk.createDirectory("x/y")).hasMessageContaining("deleted, moved or replaced");
+        assertThatThrownBy(() -> disk.createDirectory("x/y")).hasMessageContaining(VANISHED);
         assertThat(directory.resolve("a/b")).doesNotExist();
     }
 

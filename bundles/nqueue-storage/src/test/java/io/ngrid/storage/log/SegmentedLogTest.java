@@ -1,5 +1,6 @@
 package io.ngrid.storage.log;
 
+import static io.ngrid.storage.Refusals.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -259,7 +260,7 @@ public class SegmentedLogTest {
         model.append(10);
         assertThatThrownBy(() -> model.log.flush(2))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("stopped after an earlier failure");
+                .hasMessageContaining(STOPPED);
         assertThat(disk.counters().forces()).isEqualTo(forces);
     }
 
@@ -274,7 +275,7 @@ public class SegmentedLogTest {
         model.append(10);
         assertThatThrownBy(() -> model.log.flush(1)).isInstanceOf(OutOfMemoryError.class);
         disk.onForce(null);
-        assertThatThrownBy(() -> model.log.flush(2)).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> model.log.flush(2)).hasMessageContaining(STOPPED);
         assertThat(model.log.flushedIndex()).isEqualTo(1);
     }
 
@@ -288,7 +289,7 @@ public class SegmentedLogTest {
         });
         assertThatThrownBy(() -> model.log.forceUpTo(1)).isInstanceOf(OutOfMemoryError.class);
         disk.onForce(null);
-        assertThatThrownBy(() -> model.log.flush(1)).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> model.log.flush(1)).hasMessageContaining(STOPPED);
     }
 
     /**
@@ -404,7 +405,7 @@ public class SegmentedLogTest {
         disk.failWrite(path -> path.endsWith(".log"), 1);
         model.append(10);
         assertThatThrownBy(() -> model.log.flush(1)).isInstanceOf(StorageException.class);
-        assertThatThrownBy(() -> model.log.flush(2)).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> model.log.flush(2)).hasMessageContaining(STOPPED);
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a leader appends, replicates, commits and retries. */
 class LeaderTest {
+    private static final String ALREADY_LED = "having led epoch 3";
     private static final int SMALL = 100; // gives an entry of 164 bytes
 
     private static ReplicationRequest empty(long epoch, long previousEpoch, long previousIndex, long commitIndex) {
@@ -338,9 +339,9 @@ class LeaderTest {
     void leadsEachEpochOnceInIncreasingOrder() {
         TestReplica leader = new TestReplica(1);
         leader.lead(3);
-        assertThatThrownBy(() -> leader.lead(3)).hasMessageContaining("having led epoch 3");
+        assertThatThrownBy(() -> leader.lead(3)).hasMessageContaining(ALREADY_LED);
         leader.handle(new ReplicationEvent.Follow(3, null));
-        assertThatThrownBy(() -> leader.lead(3)).hasMessageContaining("having led epoch 3");
+        assertThatThrownBy(() -> leader.lead(3)).hasMessageContaining(ALREADY_LED);
         assertThatThrownBy(() -> leader.handle(new ReplicationEvent.Follow(2, null)))
                 .hasMessageContaining("epoch 2");
         assertThatThrownBy(() -> leader.propose(SMALL)).hasMessageContaining("does not lead");

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigFileTest {
+    private static final String UNSET_VARIABLE = "${env:UNSET} has no value";
     private static final Value<String> TEXT = Value.text("a text");
     private static final Value<List<String>> LIST = Value.list("items", ",;\\s");
 
@@ -144,7 +145,7 @@ class ConfigFileTest {
     void rejectsUnsetVariableRegardlessOfKeyCase(String written, String delivered) throws IOException {
         ConfigFile file = file(written + " = ${env:UNSET}/ngrid", delivered, "/ngrid");
 
-        assertThatThrownBy(() -> file.read("path", TEXT)).hasMessageContaining("${env:UNSET} has no value");
+        assertThatThrownBy(() -> file.read("path", TEXT)).hasMessageContaining(UNSET_VARIABLE);
     }
 
     @Test
@@ -260,7 +261,7 @@ class ConfigFileTest {
 
         Files.writeString(path, "text = ${env:UNSET}\n");
 
-        assertThatThrownBy(() -> file.get().read("text", TEXT)).hasMessageContaining("${env:UNSET} has no value");
+        assertThatThrownBy(() -> file.get().read("text", TEXT)).hasMessageContaining(UNSET_VARIABLE);
     }
 
     @Test

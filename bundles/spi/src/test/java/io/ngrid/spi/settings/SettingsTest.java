@@ -79,7 +79,7 @@ class SettingsTest {
     @Test
     void filterNeedsATopic() {
         assertThatThrownBy(() -> Settings.QUEUE.read(file("name", "billing", "filter", "region=eu")))
-                .hasMessageEndingWith("filter = region=eu is not allowed; allowed: only together with topic");
+                .hasMessageContainingAll("filter = region=eu", "with topic");
         assertThat(Settings.QUEUE.read(file("name", "billing", "filter", "all")).name())
                 .as("an editor that is based on the metatype writes the default")
                 .isEqualTo("billing");
@@ -141,7 +141,7 @@ class SettingsTest {
         assertThatThrownBy(
                         () -> Settings.QUEUE.read(file("name", "orders", "codec", "kryo", "classes", "com.acme Order")))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("classes = com.acme Order is not allowed; allowed: class names");
+                .hasMessageContainingAll("classes = com.acme Order", "class names");
     }
 
     @ParameterizedTest

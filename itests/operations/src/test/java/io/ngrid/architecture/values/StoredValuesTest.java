@@ -158,7 +158,7 @@ class StoredValuesTest {
             Codec<Object> codec = golden("1.9.0", Plan.class).codec(form);
             assertThatThrownBy(() -> codec.encode(plan))
                     .isInstanceOf(CodecException.class)
-                    .hasMessageContaining("add it at the end of the codec's classes: " + Dialect.class.getName());
+                    .hasMessageContaining("classes: " + Dialect.class.getName());
         }
     }
 

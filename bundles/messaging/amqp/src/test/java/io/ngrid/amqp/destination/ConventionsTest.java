@@ -1,5 +1,7 @@
 package io.ngrid.amqp.destination;
 
+import static io.ngrid.amqp.Refusals.ADMINISTRATOR_ONLY;
+import static io.ngrid.amqp.Refusals.NO_PERMISSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -317,13 +319,13 @@ class ConventionsTest extends ClientsOnThreeNodes {
             try (MessageConsumer consumer = session.createDurableConsumer(session.createTopic("rates"), "daily")) {
                 assertThat(text(consumer)).isEqualTo("first");
             }
-            assertThatThrownBy(() -> session.unsubscribe("daily")).hasMessageContaining("Only an administrator");
+            assertThatThrownBy(() -> session.unsubscribe("daily")).hasMessageContaining(ADMINISTRATOR_ONLY);
         }
         topic.publish("second");
 
         Session stranger = user("reader", Map.of(Permission.CONSUME, List.of("rates")));
         assertThatThrownBy(() -> stranger.createDurableConsumer(stranger.createTopic("rates"), "daily"))
-                .hasMessageContaining("lacks the permission consume for rates.app.daily");
+                .hasMessageContaining(NO_PERMISSION + " consume for rates.app.daily");
 
         assertThat(topic.subscriptions()).hasSize(1);
         assertThat(declared).containsExactly("second");

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.destination;
 
+import static io.ngrid.amqp.Refusals.NO_PERMISSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.amqp.AmqpCluster;
@@ -356,7 +357,7 @@ class PermissionsTest {
                                             ? Session.SESSION_TRANSACTED
                                             : Session.AUTO_ACKNOWLEDGE));
         } catch (JMSException e) {
-            assertThat(e).hasMessageMatching("(?s).*(lacks the permission|may not create it).*");
+            assertThat(e).hasMessageMatching("(?s).*(" + NO_PERMISSION + "|may not create it).*");
             refused = true;
         }
         trial.node.catchUp();

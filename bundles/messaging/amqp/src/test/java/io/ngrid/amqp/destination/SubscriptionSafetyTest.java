@@ -1,5 +1,9 @@
 package io.ngrid.amqp.destination;
 
+import static io.ngrid.amqp.Refusals.ADMINISTRATOR_ONLY;
+import static io.ngrid.amqp.Refusals.FILTER_IS_KEPT;
+import static io.ngrid.amqp.Refusals.HAS_CONSUMER;
+import static io.ngrid.amqp.Refusals.NO_PERMISSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -43,10 +47,10 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
 
     private static void assertKept(Session session, Topic topic, String name) {
         assertThatThrownBy(() -> session.createSharedDurableConsumer(topic, name, "a = 1"))
-                .hasMessageContaining("has a consumer");
+                .hasMessageContaining(HAS_CONSUMER);
         assertThatThrownBy(() -> session.createSharedDurableConsumer(new JmsTopic("refunds"), name))
-                .hasMessageContaining("has a consumer");
-        assertThatThrownBy(() -> session.unsubscribe(name)).hasMessageContaining("has a consumer");
+                .hasMessageContaining(HAS_CONSUMER);
+        assertThatThrownBy(() -> session.unsubscribe(name)).hasMessageContaining(HAS_CONSUMER);
     }
 
     @Test
@@ -58,8 +62,8 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         send(session, topic, "eu", "us", "eu", "eu");
 
         assertThatThrownBy(() -> session.createSharedDurableConsumer(topic, "eu", "text = 'us'"))
-                .hasMessageContaining("keeps its own filter");
-        assertThatThrownBy(() -> session.unsubscribe("eu")).hasMessageContaining("Only an administrator");
+                .hasMessageContaining(FILTER_IS_KEPT);
+        assertThatThrownBy(() -> session.unsubscribe("eu")).hasMessageContaining(ADMINISTRATOR_ONLY);
         session.createSharedDurableConsumer(session.createTopic("undeclared"), "eu")
                 .close();
         assertThat(queue).hasSize(3);
@@ -129,7 +133,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         assertThatThrownBy(() -> connect(url(server), "reader", null)
                         .createSession()
                         .createSharedDurableConsumer(topic, "audit"))
-                .hasMessageContaining("lacks the permission consume for guarded.audit");
+                .hasMessageContaining(NO_PERMISSION + " consume for guarded.audit");
     }
 
     @Test
@@ -142,7 +146,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
 
         assertThatThrownBy(() -> session.createDurableConsumer(topic, "all"))
                 .isInstanceOf(JMSSecurityException.class)
-                .hasMessageContaining("lacks the permission consume for bypassed.archive.all");
+                .hasMessageContaining(NO_PERMISSION + " consume for bypassed.archive.all");
         assertThat(bypassed.subscriptions()).hasSize(1);
     }
 
@@ -204,7 +208,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         view.restore(directory.resolve("backup"), new Selection("topic:news", null, null), false, line -> {});
         assertThatThrownBy(
                         () -> connect(url(server), "bob", null).createSession().unsubscribe("all"))
-                .hasMessageContaining("lacks the permission");
+                .hasMessageContaining(NO_PERMISSION);
         ann.unsubscribe("all");
         assertThat(settings("news.all")).isEmpty();
     }
@@ -222,7 +226,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         Session session = connect(url(server), "reader", null).createSession();
 
         assertThatThrownBy(() -> session.createSharedDurableConsumer(new JmsTopic("old"), "worker"))
-                .hasMessageContaining("lacks the permission consume for old.worker");
+                .hasMessageContaining(NO_PERMISSION + " consume for old.worker");
         session.unsubscribe("client");
         assertThat(settings("old.client")).isEmpty();
     }

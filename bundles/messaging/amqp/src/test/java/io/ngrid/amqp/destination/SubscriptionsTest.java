@@ -1,5 +1,7 @@
 package io.ngrid.amqp.destination;
 
+import static io.ngrid.amqp.Refusals.FILTER_IS_KEPT;
+import static io.ngrid.amqp.Refusals.HAS_CONSUMER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -101,7 +103,7 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         left.close();
         assertThatThrownBy(() -> first.createSharedDurableConsumer(topic, "busy", "a = 1"))
                 .hasMessageContaining("another topic or selector");
-        assertThatThrownBy(() -> first.unsubscribe("busy")).hasMessageContaining("still has a consumer");
+        assertThatThrownBy(() -> first.unsubscribe("busy")).hasMessageContaining(HAS_CONSUMER);
         send(first, topic, "kept");
         assertThat(text(right)).isEqualTo("kept");
         right.close();
@@ -164,7 +166,7 @@ class SubscriptionsTest extends ClientsOnThreeNodes {
         send(session, topic, "a");
 
         assertThatThrownBy(() -> session.createSharedDurableConsumer(topic, "billing", "x = 1"))
-                .hasMessageContaining("keeps its own filter");
+                .hasMessageContaining(FILTER_IS_KEPT);
         assertThatThrownBy(() -> session.unsubscribe("billing")).isInstanceOf(InvalidDestinationException.class);
         session.createSharedDurableConsumer(session.createTopic("elsewhere"), "billing");
         session.createSharedDurableConsumer(topic, "plain");

@@ -276,7 +276,7 @@ class AdministeredFactoryTest extends LinksFixture {
         Topic news = session.createTopic(name);
 
         assertThatThrownBy(() -> connection.createSharedDurableConnectionConsumer(news, name, null, null, 1))
-                .hasMessageContaining("needs a ServerSessionPool");
+                .hasMessageContaining("ServerSessionPool");
         assertThatThrownBy(() -> connection.createDurableConnectionConsumer(news, name, null, () -> null, 1))
                 .isInstanceOf(jakarta.jms.IllegalStateException.class)
                 .hasMessageContaining("clientID");

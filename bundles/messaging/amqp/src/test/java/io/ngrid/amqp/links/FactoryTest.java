@@ -55,6 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** NGrid's connection factory on a sound network. The checker adds lost connections. */
 class FactoryTest extends LinksFixture {
+    private static final String EARLIER_SEND = "An earlier asynchronous send";
+
     @Override
     AmqpCluster start(Path directory) {
         return AmqpCluster.start(
@@ -452,7 +454,7 @@ class FactoryTest extends LinksFixture {
             producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
             producer.send(session.createMapMessage());
 
-            assertThatThrownBy(connection::close).hasMessageContaining("An earlier asynchronous send");
+            assertThatThrownBy(connection::close).hasMessageContaining(EARLIER_SEND);
         }
     }
 
@@ -467,7 +469,7 @@ class FactoryTest extends LinksFixture {
         producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
         producer.send(session.createMapMessage());
 
-        assertThatThrownBy(producer::close).hasMessageContaining("An earlier asynchronous send");
+        assertThatThrownBy(producer::close).hasMessageContaining(EARLIER_SEND);
 
         send(session, producer(session), List.of("valid"));
         connection.close();

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.links;
 
+import static io.ngrid.amqp.Refusals.ROLLBACK_ONLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What the calls of NGrid's factory do when their thread is interrupted. */
 class InterruptsTest extends LinksFixture {
+    private static final String NOT_SENT = "was not sent";
+
     @Override
     AmqpCluster start(Path directory) {
         return AmqpCluster.start(directory, 1);
@@ -41,7 +44,7 @@ class InterruptsTest extends LinksFixture {
         send(session, producer, List.of("before"));
         Caller caller = new Caller(() -> {
             Thread.currentThread().interrupt();
-            assertThatThrownBy(() -> send(session, producer, List.of("after"))).hasMessageContaining("was not sent");
+            assertThatThrownBy(() -> send(session, producer, List.of("after"))).hasMessageContaining(NOT_SENT);
             session.commit();
             producer.close();
             session.close();
@@ -63,7 +66,7 @@ class InterruptsTest extends LinksFixture {
             String text = unknown.size() + " ".repeat(1_100_000); // a link gets no further credit behind such a message
             JMSException thrown = (JMSException) new Caller(() -> send(session, producer, List.of(text))).interrupt();
             if (!NGridConnectionFactory.OUTCOME_UNKNOWN.equals(thrown.getErrorCode())) {
-                assertThat(thrown).hasMessageContaining("was not sent");
+                assertThat(thrown).hasMessageContaining(NOT_SENT);
                 break;
             }
             unknown.add(text.strip());
@@ -119,7 +122,7 @@ class InterruptsTest extends LinksFixture {
             try {
                 await().until(() -> !factory.isConnected());
                 assertThat(new Caller(() -> send(session, producer, List.of("abandoned"))).interrupt())
-                        .hasMessageContaining("was not sent");
+                        .hasMessageContaining(NOT_SENT);
                 assertThat(new Caller(() -> consumer(session)).interrupt()).hasMessageContaining("interrupted");
             } finally {
                 cluster.restartServer(1);
@@ -140,7 +143,7 @@ class InterruptsTest extends LinksFixture {
             assertThat(new Caller(() ->
                                     anonymous.send(session.createQueue(name), session.createTextMessage("abandoned")))
                             .interrupt())
-                    .hasMessageContaining("can only be rolled back");
+                    .hasMessageContaining(ROLLBACK_ONLY);
         } finally {
             cluster.server(1).bind(cluster.node(1));
         }

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.links;
 
+import static io.ngrid.amqp.Refusals.NEVER_FITS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,7 +69,7 @@ class SendingTest extends LinksFixture {
         queue(settings -> settings.with(DeliverySettings.UNSET.withCapacityBytes(1_000L)));
         Session session = session();
         assertThatThrownBy(() -> send(session, producer(session), List.of("x".repeat(1_001))))
-                .hasMessageContaining("can never fit")
+                .hasMessageContaining(NEVER_FITS)
                 .hasMessageContaining("capacity.bytes is 1000");
     }
 

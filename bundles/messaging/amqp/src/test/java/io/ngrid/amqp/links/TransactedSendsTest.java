@@ -1,5 +1,7 @@
 package io.ngrid.amqp.links;
 
+import static io.ngrid.amqp.Refusals.NO_PERMISSION;
+import static io.ngrid.amqp.Refusals.ROLLBACK_ONLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -345,7 +347,7 @@ class TransactedSendsTest extends LinksFixture {
 
         assertThatThrownBy(session::commit)
                 .isInstanceOf(TransactionRolledBackException.class)
-                .hasMessageContaining("lacks the permission")
+                .hasMessageContaining(NO_PERMISSION)
                 .hasCauseInstanceOf(JMSSecurityException.class);
         assertThatThrownBy(() -> send(session, producer, List.of("b"))).isInstanceOf(JMSSecurityException.class);
         assertStartsClean(session, toOther, other);
@@ -430,7 +432,7 @@ class TransactedSendsTest extends LinksFixture {
                     }
                 })
                 .hasMessageContaining("Timed out waiting for credit")
-                .hasMessageContaining("can only be rolled back");
+                .hasMessageContaining(ROLLBACK_ONLY);
         network.answers.release();
 
         assertThat(returned.get()).isBetween(49, 100);

@@ -1,5 +1,6 @@
 package io.ngrid.amqp.links;
 
+import static io.ngrid.amqp.Refusals.NEVER_FITS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -184,7 +185,7 @@ class TransactionsTest extends LinksFixture {
         Session session = transacted();
         MessageProducer producer = producer(session);
         send(session, producer, numbers(0, 3));
-        assertThatThrownBy(session::commit).hasMessageContaining("can never fit");
+        assertThatThrownBy(session::commit).hasMessageContaining(NEVER_FITS);
 
         send(session, producer, numbers(0, 2));
         CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> {

@@ -40,6 +40,7 @@ import org.osgi.service.cm.ConfigurationAdmin;
 
 /** A local login is valid for one start of the server, so an unchanged one shows that no client was disconnected. */
 class AmqpComponentTest {
+    private static final String NO_ROLE = "none of the roles";
     private static final Set<String> ADMIN = Set.of("admin");
 
     private final int port = Ports.free(1)[0];
@@ -180,7 +181,7 @@ class AmqpComponentTest {
 
     @Test
     void accessRulesChangeWithoutARestart() {
-        assertThatThrownBy(() -> logIn(Set.of("shop"))).hasMessageContaining("none of the roles [shop]");
+        assertThatThrownBy(() -> logIn(Set.of("shop"))).hasMessageContaining(NO_ROLE + " [shop]");
 
         configure(Map.of("Role.shop.send", "a", "strict.access", "true", "auto.create", "false", "lease", ""));
 
@@ -194,7 +195,7 @@ class AmqpComponentTest {
     void switchingStrictAccessOffOnlyRaisesAFinding() {
         configure(Map.of("strict.access", "false"));
 
-        assertThatThrownBy(() -> logIn(Set.of("Admin"))).hasMessageContaining("none of the roles [Admin]");
+        assertThatThrownBy(() -> logIn(Set.of("Admin"))).hasMessageContaining(NO_ROLE + " [Admin]");
         assertThat(gateway().health().warnings())
                 .extracting(NodeCondition::code)
                 .containsExactly("access-not-strict");
@@ -212,7 +213,7 @@ class AmqpComponentTest {
     void aFileThatGrantsNothingAdmitsNobodyAndNamesTheLines(String key, String value) {
         component.updated(FrameworkUtil.asDictionary(Map.of("port", "" + port, key, value)));
 
-        assertThatThrownBy(() -> logIn(Set.of("admin", "manager"))).hasMessageContaining("none of the roles");
+        assertThatThrownBy(() -> logIn(Set.of("admin", "manager"))).hasMessageContaining(NO_ROLE);
         assertThat(gateway().problem().orElseThrow()).contains("grants no permission", "role.admin.send = *");
 
         configure(Map.of());
@@ -262,7 +263,7 @@ class AmqpComponentTest {
         configure(Map.of("role.shop.send", "*", "role.manager.send", "orders", "lease", "5s"));
         configure(Map.of());
 
-        assertThatThrownBy(() -> logIn(Set.of("manager"))).hasMessageContaining("none of the roles [manager]");
-        assertThatThrownBy(() -> logIn(Set.of("shop"))).hasMessageContaining("none of the roles [shop]");
+        assertThatThrownBy(() -> logIn(Set.of("manager"))).hasMessageContaining(NO_ROLE + " [manager]");
+        assertThatThrownBy(() -> logIn(Set.of("shop"))).hasMessageContaining(NO_ROLE + " [shop]");
     }
 }

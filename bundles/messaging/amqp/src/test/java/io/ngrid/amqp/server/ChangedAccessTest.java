@@ -1,5 +1,6 @@
 package io.ngrid.amqp.server;
 
+import static io.ngrid.amqp.Refusals.NO_PERMISSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -97,7 +98,7 @@ class ChangedAccessTest {
 
     private static void assertEnds(ThrowingCallable use) {
         await().atMost(Timeouts.HANG)
-                .untilAsserted(() -> assertThatThrownBy(use).hasStackTraceContaining("lacks the permission"));
+                .untilAsserted(() -> assertThatThrownBy(use).hasStackTraceContaining(NO_PERMISSION));
     }
 
     @Test
@@ -115,7 +116,7 @@ class ChangedAccessTest {
         assertEnds(invoices::getDestination);
         assertEnds(invoicesReader::getMessageSelector);
         assertThatThrownBy(() -> anonymous.send(new JmsQueue("invoices"), session.createTextMessage("after")))
-                .hasMessageContaining("lacks the permission");
+                .hasMessageContaining(NO_PERMISSION);
         orders.send(session.createTextMessage("kept"));
         assertThat(ordersReader.receive(Timeouts.HANG.toMillis())).isNotNull();
         await().atMost(Timeouts.HANG)

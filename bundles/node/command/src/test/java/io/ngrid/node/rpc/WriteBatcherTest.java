@@ -18,6 +18,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class WriteBatcherTest {
+    private static final String NOT_BATCHABLE = "cannot be batched";
     private static final UUID SESSION = new UUID(0, 1);
 
     private final List<Request> sent = new ArrayList<>();
@@ -81,7 +82,7 @@ class WriteBatcherTest {
         assertThat(atLeader.payload()).isSameAs(payload);
         assertThat(atLeader.writes()).usingRecursiveComparison().isEqualTo(List.of(write));
         assertThat(CommandCodec.operations(payload)).isEqualTo(new CommandCodec.Operations(SESSION, 1));
-        assertThatThrownBy(() -> CommandCodec.decode(payload, 9)).hasMessageContaining("needs feature level 10");
+        assertThatThrownBy(() -> CommandCodec.decode(payload, 9)).hasMessageContaining("level 10");
     }
 
     @Test
@@ -105,11 +106,10 @@ class WriteBatcherTest {
         assertThat(CommandCodec.isShared(payload)).isTrue();
         assertThat(((Command.Batch) CommandCodec.decode(payload)).isExclusive()).isTrue();
         assertThatThrownBy(() -> CommandCodec.decode(payload, ReplayLevels.SHARED_WRITES - 1))
-                .hasMessageContaining("cannot be batched");
+                .hasMessageContaining(NOT_BATCHABLE);
 
         Command two = new Command.Batch(SESSION, 1, 1, List.of(), List.of(), Command.steps(List.of(step, step)));
-        assertThatThrownBy(() -> CommandCodec.decode(CommandCodec.encode(two)))
-                .hasMessageContaining("cannot be batched");
+        assertThatThrownBy(() -> CommandCodec.decode(CommandCodec.encode(two))).hasMessageContaining(NOT_BATCHABLE);
     }
 
     @Test

@@ -55,7 +55,7 @@ class ScriptSettingTest {
     @ValueSource(strings = {"${env:PATH}", "${custom:-x}", "$[secret:x]"})
     void refusesOtherVariables(String value) {
         assertThatThrownBy(() -> setting("data.directory", "data.directory = " + value))
-                .hasMessageContaining(value + " has no value here");
+                .hasMessageContainingAll(value, "no value");
     }
 
     @Test

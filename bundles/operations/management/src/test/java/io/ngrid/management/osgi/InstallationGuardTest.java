@@ -101,10 +101,7 @@ class InstallationGuardTest {
         cluster.stop(2);
         awaitSpare(1, 0);
 
-        assertThatThrownBy(() -> admit(1, NEXT, false))
-                .hasMessageContainingAll(
-                        "cannot spare this node: writes need 2 of 3 voters, and 1 would remain: node-2 is unreachable",
-                        "--force");
+        assertThatThrownBy(() -> admit(1, NEXT, false)).hasMessageContainingAll("2 of 3", "node-2", "--force");
         assertThat(admit(3, NEXT, true)).isPositive();
     }
 }

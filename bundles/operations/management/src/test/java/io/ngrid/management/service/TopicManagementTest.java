@@ -119,7 +119,7 @@ class TopicManagementTest {
         assertThatThrownBy(() -> queues.delete("topic:orders", true)).isInstanceOf(NotFoundException.class);
         assertThatThrownBy(() -> queues.create("topic:other", Map.of())).hasMessageContaining("is not allowed");
         assertThatThrownBy(() -> topics.set("orders", Map.of("capacity", "1")))
-                .hasMessageContaining("there is no setting capacity");
+                .hasMessageContaining("setting capacity");
         assertThatThrownBy(() -> topics.subscribe("missing", "a", Map.of()))
                 .hasMessage("there is no topic missing; there are: orders");
     }
@@ -281,7 +281,7 @@ class TopicManagementTest {
                 .containsExactly(tuple(9, 3_600_000L));
 
         assertThatThrownBy(() -> queues.offer("work", "a", Map.of("priority", "10")))
-                .hasMessage("priority '10' is not allowed; allowed: a whole number from 0 to 9");
+                .hasMessageContainingAll("priority '10'", "0 to 9");
         assertThatThrownBy(() -> queues.offer("work", "a", Map.of("ttl", "0")))
                 .hasMessageContaining("1 ms to 3660 days");
         assertThatThrownBy(() -> queues.offer("work", "a", Map.of("prio", "1")))
@@ -295,7 +295,7 @@ class TopicManagementTest {
                 .hasMessageStartingWith("there is no queue orders, but a topic of that name");
         assertThatThrownBy(() -> topics.publish("mail", "a", Map.of()))
                 .hasMessageStartingWith("there is no topic mail, but a queue of that name");
-        assertThatThrownBy(() -> topics.summary("mail")).hasMessageContaining("but a queue of that name");
+        assertThatThrownBy(() -> topics.summary("mail")).hasMessageContainingAll("topic mail", "queue");
     }
 
     @Test

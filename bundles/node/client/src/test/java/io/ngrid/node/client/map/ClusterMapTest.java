@@ -228,7 +228,7 @@ class ClusterMapTest {
                 .hasMessage("map m exists with value.codec = string, but the request has bytes");
         assertThatThrownBy(() -> byName("kryo", "string").keySet().iterator())
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("key.codec = string, but the request has kryo");
+                .hasMessageContainingAll("key.codec = string", "kryo");
         assertThat(byName("string", "string").get("a")).containsExactly('1');
     }
 

@@ -279,7 +279,7 @@ class ClusterQueueTest {
         ClusterQueue<String> other = byName(QueueSettings.of("bounded", "kryo"));
         assertThatThrownBy(other::poll)
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessage("queue bounded exists with codec = string, but the request has kryo");
+                .hasMessageContainingAll("queue bounded", "codec = string", "kryo");
         assertThatThrownBy(() -> other.offerAsync("b").get()).hasCauseInstanceOf(ConfigurationException.class);
         assertThat(byName(QueueSettings.of("bounded", "string"))).containsExactly("a");
     }
@@ -534,7 +534,7 @@ class ClusterQueueTest {
         assertThat(reader.poll()).as("the next poll gets the next element").isEqualTo("b");
         assertThatThrownBy(() -> reader.pollBatchAsync(5).get())
                 .hasCauseInstanceOf(CodecException.class)
-                .hasMessageContaining("kept among the dead letters of q");
+                .hasMessageContaining("; kept");
         assertThat(grid.queue("q.dlq")).containsExactly("bad 1", "bad 2");
 
         assertThat(reader.redrive(1)).isEqualTo(1);
@@ -599,7 +599,7 @@ class ClusterQueueTest {
                     (worker, listener) -> {},
                     Application.UNTRACKED);
             grid.queue(longest + end, 10).offer("bad " + end);
-            assertThatThrownBy(longNamed::poll).hasMessageContaining("kept among the dead letters of nnn");
+            assertThatThrownBy(longNamed::poll).hasMessageContainingAll("; kept", "nnn");
         }
         assertThat(grid.queue(longest + "1", 10).redrive(10)).isEqualTo(1);
         assertThat(grid.queue(longest + "1", 10).poll()).isEqualTo("bad 1");

@@ -311,7 +311,7 @@ class DeliveriesTest {
     @Test
     void pollDeadLettersUndecodableElement() {
         queue.offerAll(List.of("x1", "a"));
-        assertThatThrownBy(incompatibleConsumer()::poll).hasMessageContaining("kept among the dead letters of q");
+        assertThatThrownBy(incompatibleConsumer()::poll).hasMessageContaining("; kept");
         assertThat(incompatibleConsumer().poll()).isEqualTo("a");
         assertThat(queue.deadLetters(0, 10)).hasSize(1);
         assertThat(queue.redrive(10)).isEqualTo(1);

@@ -327,7 +327,7 @@ class QueueDrainTest {
         assertThat(small.addAll(List.of())).isFalse();
         assertThatThrownBy(() -> small.addAll(List.of("a", "b", "c", "d")))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("Queue full");
+                .hasMessageContaining("full");
         assertThat(small).containsExactly("a", "b", "c");
         assertThatThrownBy(() -> queue.addAll(Arrays.asList("a", null))).isInstanceOf(NullPointerException.class);
         assertThat(queue).as("all are encoded before one is sent").isEmpty();

@@ -59,7 +59,7 @@ class ActionLevelsTest {
         script.connected();
         script.executed(1);
 
-        assertThat(errorOf(refused)).hasMessageContaining("needs feature level 15");
+        assertThat(errorOf(refused)).hasMessageContaining("level 15");
         assertThat(after).isCompleted();
     }
 

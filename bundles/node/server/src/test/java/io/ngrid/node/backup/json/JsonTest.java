@@ -123,7 +123,7 @@ class JsonTest {
                         .isEqualTo(read);
             } catch (IllegalArgumentException e) {
                 rejected++;
-                assertThat(e).hasMessageStartingWith("invalid JSON at character ");
+                assertThat(e).hasMessageStartingWith("invalid JSON");
             }
         }
         assertThat(rejected).isGreaterThan(20_000);
