@@ -320,7 +320,7 @@ public final class ClusterCalls {
         if (creation.isCompleteLocally()) {
             return true;
         }
-        if (!client.canServe() || mustNotBlock(client) || client.onApplicationLoop()) {
+        if (!mayWaitForCluster()) {
             return creation.classes.isRecordedLocally();
         }
         long deadline = System.nanoTime() + timeoutNanos;
@@ -398,6 +398,22 @@ public final class ClusterCalls {
     /** Waits until this node has applied every write that was acknowledged before this call. */
     public static void catchUp(GridClient client, long nanos) {
         client.stateWatch().awaitApplied(client::state, readIndex(client, nanos), nanos);
+    }
+
+    /** Blocks until this node has applied every write that was acknowledged before this call. */
+    public void awaitReplica() {
+        catchUp(client, timeoutNanos);
+    }
+
+    /** Like {@link #awaitReplica}, for a part of a step, which can also be created without a cluster, and on any thread. */
+    public void awaitReplicaIfAvailable() {
+        if (mayWaitForCluster()) {
+            awaitReplica();
+        }
+    }
+
+    private boolean mayWaitForCluster() {
+        return client.canServe() && !mustNotBlock(client) && !client.onApplicationLoop();
     }
 
     public ReadResult read(Query query) {

@@ -126,7 +126,14 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         this.local = local;
         this.calls = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
         this.payloads = new MapEntryCodec<>(
-                name, keys, values, calls::keyLevel, calls::level, local.keyCheck(keys), this::catchUp);
+                name,
+                keys,
+                values,
+                calls::keyLevel,
+                calls::level,
+                local.keyCheck(keys),
+                this::catchUp,
+                calls::awaitReplica);
     }
 
     /** A replica that still lags afterwards is examined by a later pass. */
@@ -303,7 +310,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     private byte[] partKey(K key) {
         Objects.requireNonNull(key, "key");
-        return calls.encodeForPart(true, level -> payloads.encodeKey(key, level));
+        return calls.encodeForPart(true, level -> payloads.encodeKey(key, level, calls::awaitReplicaIfAvailable));
     }
 
     @Override
@@ -531,8 +538,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public void putAll(Map<? extends K, ? extends V> map) {
         List<Encoded> entries = new ArrayList<>();
+        Function<Object, byte[]> keys = payloads.keyEncoder();
         map.forEach((key, value) -> {
-            byte[] encoded = payloads.encodeKey(key);
+            byte[] encoded = keys.apply(key);
             entries.add(new Encoded(encoded, payloads.encodeValue(value, encoded)));
         });
         for (List<Encoded> chunk : Payloads.chunks(entries, Encoded::size)) {

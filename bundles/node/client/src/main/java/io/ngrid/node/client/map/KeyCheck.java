@@ -3,7 +3,7 @@ package io.ngrid.node.client.map;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 
-/** Refuses the keys that could miss their entries in one map; see {@link KeyChecks}. Thread-safe. */
+/** Keeps the keys of calls from missing their entries in one map; see {@link KeyChecks}. Thread-safe. */
 public interface KeyCheck {
     /** Accepts every key. */
     KeyCheck NONE = new KeyCheck() {
@@ -14,6 +14,11 @@ public interface KeyCheck {
 
         @Override
         public <K> void require(Codec<K> keys, K key, byte[] encoded, int level) {}
+
+        @Override
+        public byte[] stored(Codec<?> keys, byte[] encoded, int level, Runnable awaitReplica) {
+            return encoded;
+        }
     };
 
     /** Whether the next result depends on recent writes, so that a caller that may block should let the replica catch up first. */
@@ -27,4 +32,12 @@ public interface KeyCheck {
      * @throws CodecException if an equal key can be stored with other bytes
      */
     <K> void require(Codec<K> keys, K key, byte[] encoded, int level);
+
+    /**
+     * Returns the bytes under which the replica has a key. They differ from the encoded ones only if an older JDK has stored the key with
+     * other digits; see {@link KeySpellings}. Runs the application's codec.
+     *
+     * @param awaitReplica runs before the replica is read, and only for a key that can have other digits
+     */
+    byte[] stored(Codec<?> keys, byte[] encoded, int level, Runnable awaitReplica);
 }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a key that could miss its entry, because an equal key can be stored with other bytes. Calls that encode no key, such as
- * iteration, are never refused, so that such a map can be repaired.
+ * iteration, are never refused, so that such a map can be repaired. A key that is only stored in another of its {@link KeySpellings} is
+ * redirected to its entry instead.
  *
  * <p>{@link KeyClasses} examines the keys of calls. The keys of this node's replica are examined in passes, a few at a time, to find a
  * class that has changed. That is done by the threads that use the map, because decoding runs application code. Thread-safe.
@@ -42,9 +43,10 @@ public final class KeyChecks {
 
     private static final int BYTES_PER_STEP = 256 << 10;
     private static final String KRYO = "kryo";
+    private static final String JSON = "json";
 
     /** Other codecs need not encode a decoded key as before. */
-    private static final Set<String> CHECKED = Set.of(KRYO, "json");
+    private static final Set<String> CHECKED = Set.of(KRYO, JSON);
 
     /** @param created identifies the map, whose name can be used again */
     private record Problem(long created, ByteKey key, String cause) {
@@ -103,13 +105,27 @@ public final class KeyChecks {
     private static <K> @Nullable String cause(Codec<K> keys, byte[] stored, int level) {
         try {
             K key = keys.decode(stored.clone());
-            return Arrays.equals(stored, keys.encode(key, level))
+            byte[] encoded = keys.encode(key, level);
+            return Arrays.equals(stored, encoded)
+                            || (hasSpellings(keys, encoded) && new KeySpellings(encoded).include(new ByteKey(stored)))
                     ? null
                     : "class " + Printable.value(key.getClass().getName())
                             + " no longer encodes a stored key to the same bytes, as happens when a field is removed,"
                             + " renamed or moved, or when a superclass is renamed";
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return null; // another application may have written a class that this codec lacks
+        }
+    }
+
+    private static boolean hasSpellings(Codec<?> keys, byte[] encoded) {
+        return keys.name().equals(JSON) && KeySpellings.exist(encoded);
+    }
+
+    private static <K> boolean isSameKey(Codec<K> keys, ByteKey stored, byte[] encoded, int level) {
+        try {
+            return Arrays.equals(encoded, keys.encode(keys.decode(stored.bytes().clone()), level));
+        } catch (CodecException e) {
+            return false; // another application has written a key that this codec cannot represent
         }
     }
 
@@ -157,6 +173,22 @@ public final class KeyChecks {
                         "Use the class that wrote the keys. To keep the change, iterate over the map with that class,"
                                 + " and copy the entries into a new map");
             }
+        }
+
+        @Override
+        public byte[] stored(Codec<?> keys, byte[] encoded, int level, Runnable awaitReplica) {
+            if (!hasSpellings(keys, encoded)) {
+                return encoded;
+            }
+            awaitReplica.run();
+            MapState state = mapState(map);
+            if (state == null || state.entries().get(new ByteKey(encoded)) != null) {
+                return encoded;
+            }
+            return new KeySpellings(encoded)
+                    .findIn(state, stored -> isSameKey(keys, stored, encoded, level))
+                    .bytes()
+                    .clone();
         }
 
         private CodecException refusal(String cause, String remedy) {

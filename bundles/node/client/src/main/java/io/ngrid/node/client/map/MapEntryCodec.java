@@ -9,6 +9,8 @@ import io.ngrid.node.command.Result;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ final class MapEntryCodec<K, V> {
     private final IntSupplier level;
     private final KeyCheck keyCheck;
     private final Runnable catchUp;
+    private final Runnable awaitReplica;
     private volatile boolean counts;
 
     /**
@@ -28,7 +31,8 @@ final class MapEntryCodec<K, V> {
      *
      * @param keyLevel supplies the feature level for keys; may block on the cluster
      * @param level supplies the feature level for values
-     * @param catchUp waits until the replica has the acknowledged writes; may block on the cluster
+     * @param catchUp waits briefly until the replica has the acknowledged writes; may block on the cluster
+     * @param awaitReplica does the same for up to the operation's timeout, and then throws
      */
     MapEntryCodec(
             String map,
@@ -37,8 +41,10 @@ final class MapEntryCodec<K, V> {
             IntSupplier keyLevel,
             IntSupplier level,
             KeyCheck keyCheck,
-            Runnable catchUp) {
+            Runnable catchUp,
+            Runnable awaitReplica) {
         this.catchUp = catchUp;
+        this.awaitReplica = awaitReplica;
         this.keyCheck = keyCheck;
         this.map = map;
         this.keys = keys.forKeys();
@@ -48,18 +54,39 @@ final class MapEntryCodec<K, V> {
     }
 
     byte[] encodeKey(Object key) {
+        return encodeKey(key, awaitReplica);
+    }
+
+    /** Returns {@link #encodeKey(Object)} for the keys of one call, which need to wait for the replica only once. */
+    Function<Object, byte[]> keyEncoder() {
+        AtomicBoolean awaited = new AtomicBoolean();
+        Runnable once = () -> {
+            if (!awaited.getAndSet(true)) {
+                awaitReplica.run();
+            }
+        };
+        return key -> encodeKey(key, once);
+    }
+
+    private byte[] encodeKey(Object key, Runnable await) {
         Objects.requireNonNull(key, "key");
         if (keyCheck.needsCurrentReplica()) {
             catchUp.run();
         }
-        return encodeKey(key, keyLevel.getAsInt());
+        return encodeKey(key, keyLevel.getAsInt(), await);
     }
 
-    @SuppressWarnings("unchecked") // Map allows ClassCastException for a key of another type
+    /** Encodes a key without blocking. */
     byte[] encodeKey(Object key, int forLevel) {
+        return encodeKey(key, forLevel, () -> {});
+    }
+
+    /** @param await see {@link KeyCheck#stored} */
+    @SuppressWarnings("unchecked") // Map allows ClassCastException for a key of another type
+    byte[] encodeKey(Object key, int forLevel, Runnable await) {
         byte[] encoded = encodeUnchecked(key, forLevel);
         keyCheck.require(keys, (K) key, encoded, forLevel);
-        return encoded;
+        return keyCheck.stored(keys, encoded, forLevel, await);
     }
 
     /** The encoding of any object as a key, for comparisons while iterating, which must also work for refused keys. */

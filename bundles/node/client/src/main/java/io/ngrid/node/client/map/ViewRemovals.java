@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +49,9 @@ final class ViewRemovals<K, V> {
     }
 
     boolean keys(Collection<?> keys) {
+        Function<Object, byte[]> encoder = map.payloads().keyEncoder();
         return run(keys.iterator(), (bulk, key) -> {
-            byte[] encoded = map.payloads().encodeKey(key);
+            byte[] encoded = encoder.apply(key);
             MapState replica = watch.latest().map(map.name());
             long bytes = replica == null ? 0 : replica.memory(encoded);
             addKey(bulk, encoded, bytes > 0 ? bytes : encoded.length + BulkRemoval.UNKNOWN_BYTES);
@@ -58,10 +60,11 @@ final class ViewRemovals<K, V> {
 
     /** Sends as late as possible, because each read would wait for the commit of the removal before it. */
     boolean entries(Collection<?> entries) {
+        Function<Object, byte[]> encoder = map.payloads().keyEncoder();
         return run(entries.iterator(), (bulk, object) -> {
             if (object instanceof Map.Entry<?, ?> entry && entry.getKey() != null && entry.getValue() != null) {
                 MapEntryCodec<K, V>.ValueMatcher matcher = map.payloads().matcher(entry.getValue());
-                byte[] key = map.payloads().encodeKey(entry.getKey());
+                byte[] key = encoder.apply(entry.getKey());
                 Answer.Value current = calls.read(Answer.Value.class, new Query.Get(map.name(), key));
                 byte[] value = current.value();
                 if (value != null && matcher.matches(value)) {
