@@ -41,8 +41,14 @@ class MigrationTest {
         return IntStream.rangeClosed(0, FeatureLevel.OLDEST_SERVED);
     }
 
+    /** A level is recorded as soon as it is released. */
+    static IntStream recordedLevels() {
+        return IntStream.rangeClosed(0, FeatureLevel.LATEST)
+                .filter(level -> level <= FeatureLevel.OLDEST_SERVED || RecordedCluster.exists(level));
+    }
+
     @ParameterizedTest
-    @MethodSource("levels")
+    @MethodSource("recordedLevels")
     void replayGivesTheRecordedHash(int level) throws IOException {
         RecordedCluster recorded = RecordedCluster.read(level);
         GridState state = GridState.EMPTY;

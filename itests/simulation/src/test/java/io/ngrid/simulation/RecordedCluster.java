@@ -133,6 +133,10 @@ record RecordedCluster(List<LogEntry> committed, long hash, List<MemoryDisk> dis
         out.write(bytes);
     }
 
+    static boolean exists(int level) {
+        return RecordedCluster.class.getResource("/recorded/" + name(level)) != null;
+    }
+
     static RecordedCluster read(int level) throws IOException {
         InputStream resource = Objects.requireNonNull(
                 RecordedCluster.class.getResourceAsStream("/recorded/" + name(level)),
