@@ -1,7 +1,6 @@
 package io.ngrid.services;
 
 import io.ngrid.api.CodecFactory;
-import io.ngrid.spi.callback.Waiters;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,6 @@ final class CodecRegistry {
     private final Map<Long, Provider> providers = new HashMap<>();
     private final Set<User> users = Collections.newSetFromMap(new WeakHashMap<>());
     private final Set<String> everRegistered = new HashSet<>();
-    private final Waiters waiters = new Waiters();
     private boolean closed;
 
     /** Adds or replaces the provider with a service ID. */
@@ -51,7 +50,7 @@ final class CodecRegistry {
 
     private void changed() {
         users.forEach(User::providersChanged);
-        waiters.signalAll();
+        notifyAll();
     }
 
     /** The user is weakly referenced. */
@@ -80,20 +79,15 @@ final class CodecRegistry {
     }
 
     /** Waits for {@link #selected}. Returns null if the deadline passes or the registry is closed. */
-    @Nullable
-    Provider await(String name, long deadlineNanos) throws InterruptedException {
+    synchronized @Nullable Provider await(String name, long deadlineNanos) throws InterruptedException {
         while (true) {
             Provider provider = selected(name);
             long remaining = deadlineNanos - System.nanoTime();
-            if (provider != null || isClosed() || remaining <= 0) {
+            if (provider != null || closed || remaining <= 0) {
                 return provider;
             }
-            var unused = waiters.await(() -> selected(name) != null || isClosed(), remaining);
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
-    }
-
-    private synchronized boolean isClosed() {
-        return closed;
     }
 
     synchronized boolean isAvailable(String name) {
@@ -156,6 +150,6 @@ final class CodecRegistry {
     /** Ends all waits. */
     synchronized void close() {
         closed = true;
-        waiters.signalAll();
+        notifyAll();
     }
 }

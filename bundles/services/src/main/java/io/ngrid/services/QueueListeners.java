@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +58,6 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     /** A tracked listener and its consumer. */
     static final class Running {
         private final QueueListener<Object> listener;
-        private final ReentrantLock lock = new ReentrantLock();
         private volatile @Nullable ListenerSettings settings;
         private volatile @Nullable QueueConsumer consumer;
         private final ListenerReport properties;
@@ -239,8 +237,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         if (running.pending == null) {
             return true; // without the lock, which a topic's consumer may hold for longer
         }
-        running.lock.lock();
-        try {
+        synchronized (running) {
             ListenerSettings settings = running.settings;
             Supplier<QueueConsumer> start = running.pending;
             if (start != null && settings != null && grid.queues().exists(Objects.requireNonNull(settings.queue()))) {
@@ -248,8 +245,6 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                 running.consumer = start.get();
             }
             return running.pending == null;
-        } finally {
-            running.lock.unlock();
         }
     }
 
@@ -271,8 +266,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
 
     /** Keeps a subscription, and its elements, if only the consumer settings have changed. Returns false otherwise. */
     private static boolean changeConsumer(Running running, ListenerSettings settings) {
-        running.lock.lock();
-        try {
+        synchronized (running) {
             ListenerSettings previous = running.settings;
             if (previous != null
                     && running.consumer instanceof TopicConsumer consumer
@@ -282,8 +276,6 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                 return true;
             }
             return false;
-        } finally {
-            running.lock.unlock();
         }
     }
 
@@ -298,8 +290,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             if (previous != null) {
                 previous.close();
             }
-            running.lock.lock();
-            try {
+            synchronized (running) {
                 if (running.removed) {
                     return false;
                 }
@@ -309,21 +300,16 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
                     running.settings = settings;
                     return true;
                 }
-            } finally {
-                running.lock.unlock();
             }
         }
     }
 
     private static void stop(Running running) {
         QueueConsumer consumer;
-        running.lock.lock();
-        try {
+        synchronized (running) {
             running.removed = true;
             running.pending = null;
             consumer = running.consumer;
-        } finally {
-            running.lock.unlock();
         }
         if (consumer != null) {
             consumer.close();

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,6 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     private final Delivery<E> received;
     private final CallTarget queue;
     private final CurrentNode nodes;
-    private final ReentrantLock rebinding = new ReentrantLock();
 
     /** The delivery on the latest node that was asked. It knows of the extensions through that node. */
     private volatile Binding<E> binding;
@@ -46,16 +44,11 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @SuppressWarnings("unchecked")
-    private Delivery<E> boundTo(NGridNode node) {
-        rebinding.lock();
-        try {
-            if (binding.node() != node) {
-                binding = new Binding<>(node, ((DistributedQueue<E>) queue.resolve(node)).resume(binding.delivery()));
-            }
-            return binding.delivery();
-        } finally {
-            rebinding.unlock();
+    private synchronized Delivery<E> boundTo(NGridNode node) {
+        if (binding.node() != node) {
+            binding = new Binding<>(node, ((DistributedQueue<E>) queue.resolve(node)).resume(binding.delivery()));
         }
+        return binding.delivery();
     }
 
     /** The delivery on the current node. While there is none, that on the last node still times the lease. */

@@ -12,7 +12,6 @@ import io.ngrid.spi.callback.Threads;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +29,6 @@ final class RebindingSubscription implements MapSubscription {
     private final MapListener<Object, Object> listener;
     private final Set<RebindingSubscription> open;
     private final Thread thread;
-    private final ReentrantLock lock = new ReentrantLock();
-
     /** The node of the subscription. A field, because a local variable or the thread's task would keep the first node on the heap. */
     private NGridNode node;
 
@@ -99,13 +96,10 @@ final class RebindingSubscription implements MapSubscription {
         current.awaitTermination(FOREVER); // calls of one listener must not overlap, even if one hangs
         DistributedMap<Object, Object> rebound = (DistributedMap<Object, Object>) map.resolve(next);
         rebound.sizeAsLong(); // wait for the cluster outside the lock, so that close() is not blocked
-        lock.lock();
-        try {
+        synchronized (this) {
             if (!closed) {
                 current = rebound.addListener(listener, current.position());
             }
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -128,11 +122,8 @@ final class RebindingSubscription implements MapSubscription {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (this) {
             closed = true;
-        } finally {
-            lock.unlock();
         }
         open.remove(this);
         current.close();

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +47,7 @@ final class TopicConsumer implements QueueConsumer {
     private volatile @Nullable String subscribedQueue;
 
     /** Held while a consumer starts, which can wait for a node, so that a close does not miss it. */
-    private final ReentrantLock starting = new ReentrantLock();
+    private final Object starting = new Object();
 
     private @Nullable QueueConsumer consumer; // guarded by starting
 
@@ -108,13 +107,10 @@ final class TopicConsumer implements QueueConsumer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        starting.lock(); // a consumer that is starting has its subscription already
-        try {
+        synchronized (starting) { // a consumer that is starting has its subscription already
             synchronized (this) {
                 late |= consumed == null;
             }
-        } finally {
-            starting.unlock();
         }
     }
 
@@ -218,15 +214,12 @@ final class TopicConsumer implements QueueConsumer {
 
     private void restart(DistributedQueue<Object> queue, ConsumerSettings wanted) {
         closeConsumer();
-        starting.lock();
-        try {
+        synchronized (starting) {
             if (isClosed()) {
                 return;
             }
             consumer = QueueConsumer.start(queue, wanted, listener);
             consumed = queue;
-        } finally {
-            starting.unlock();
         }
         startedWith = wanted;
         LOG.info(
@@ -263,11 +256,8 @@ final class TopicConsumer implements QueueConsumer {
 
     private void closeConsumer() {
         QueueConsumer current;
-        starting.lock();
-        try {
+        synchronized (starting) {
             current = consumer;
-        } finally {
-            starting.unlock();
         }
         if (current != null) {
             current.close();

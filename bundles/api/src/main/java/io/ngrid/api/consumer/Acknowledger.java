@@ -3,7 +3,6 @@ package io.ngrid.api.consumer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,8 @@ final class Acknowledger<E> {
 
     private boolean closed;
 
-    /** Created by a waiting caller. A monitor would pin a virtual thread, and a lock can fail on a full heap [D5]. */
-    private @Nullable CountDownLatch idle;
+    /** The number of threads in {@link #awaitIdle}. Without one, a notification would wake {@link #run} in vain. */
+    private int idleWaiters;
 
     Acknowledger(int capacity, LeaseKeeper<E> leases, Acknowledgements<E> acknowledgements) {
         this.capacity = capacity;
@@ -142,30 +141,21 @@ final class Acknowledger<E> {
         leases.removeAll(elements);
         synchronized (this) {
             calls -= finishedCalls;
-            if (calls == 0 && idle != null) {
-                idle.countDown();
-                idle = null;
-            }
-            if (closed) {
+            if (closed || (calls == 0 && idleWaiters > 0)) {
                 notifyAll();
             }
         }
     }
 
-    void awaitIdle(long deadlineNanos) throws InterruptedException {
-        for (CountDownLatch next = nextIdle();
-                next != null && deadlineNanos - System.nanoTime() > 0;
-                next = nextIdle()) {
-            var unused = next.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
+        idleWaiters++;
+        try {
+            while (calls > 0 && deadlineNanos - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+            }
+        } finally {
+            idleWaiters--;
         }
-    }
-
-    /** Returns null if nothing is pending. */
-    private synchronized @Nullable CountDownLatch nextIdle() {
-        if (idle == null && calls > 0) {
-            idle = new CountDownLatch(1);
-        }
-        return idle;
     }
 
     /** Lets {@link #run} return once the pending acknowledgements have a result. */

@@ -2,7 +2,6 @@ package io.ngrid.api.consumer;
 
 import io.ngrid.api.Codec;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,9 +43,6 @@ final class ConsumerThread {
 
     private volatile @Nullable EarlyReceive<?> early;
 
-    /** Created by a waiting caller. A monitor would pin a virtual thread, and a lock can fail on a full heap [D5]. */
-    private @Nullable CountDownLatch change;
-
     private volatile boolean retired;
     private volatile boolean decoding;
     private long decodedBytes;
@@ -75,30 +71,14 @@ final class ConsumerThread {
     /** A thread is busy from just before a call until the elements of that call are settled or buffered. */
     synchronized void setBusy(boolean value) {
         busy = value;
-        if (change != null) {
-            change.countDown();
-            change = null;
-        }
+        notifyAll();
     }
 
     /** Waits until the thread is idle. Returns immediately for the current thread and for a thread known to be hung. */
-    void awaitIdle(long deadlineNanos) throws InterruptedException {
-        for (CountDownLatch next = nextChange();
-                next != null && deadlineNanos - System.nanoTime() > 0;
-                next = nextChange()) {
-            var unused = next.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
+        while (busy && !retired && thread != Thread.currentThread() && deadlineNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
         }
-    }
-
-    /** Returns null if the caller has nothing to wait for. */
-    private synchronized @Nullable CountDownLatch nextChange() {
-        if (!busy || retired || thread == Thread.currentThread()) {
-            return null;
-        }
-        if (change == null) {
-            change = new CountDownLatch(1);
-        }
-        return change;
     }
 
     /**

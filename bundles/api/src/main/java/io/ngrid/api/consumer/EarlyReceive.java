@@ -6,7 +6,6 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.consumer.WorkerDelivery.PendingAck;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ final class EarlyReceive<E> {
     private final Receiver<E> receiver;
 
     /** Held during a release, so that the worker does not receive the element's successor before that release is known. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     private volatile @Nullable HeldDelivery<E> next;
     private volatile long acknowledgedNanos;
@@ -101,8 +100,7 @@ final class EarlyReceive<E> {
             return null;
         }
         endsWithAck = false;
-        lock.lock();
-        try {
+        synchronized (lock) {
             isExpectedToEnd = !isOverdue(System.nanoTime());
             if (!isExpectedToEnd) {
                 release();
@@ -110,8 +108,6 @@ final class EarlyReceive<E> {
             HeldDelivery<E> taken = next;
             next = null;
             return taken;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -127,15 +123,12 @@ final class EarlyReceive<E> {
     }
 
     private void release() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             HeldDelivery<E> released = next;
             next = null;
             if (released != null) {
                 receiver.leases().release(List.of(released));
             }
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
@@ -17,7 +16,6 @@ import java.util.function.Predicate;
  */
 public final class Workers<O> {
     private final Map<QueueConsumer, O> owners = new ConcurrentHashMap<>();
-    private final ReentrantLock lock = new ReentrantLock();
     private boolean paused;
     private boolean drained;
     private boolean closed;
@@ -38,23 +36,18 @@ public final class Workers<O> {
         }
     }
 
-    private boolean track(QueueConsumer consumer, O owner) {
-        lock.lock();
-        try {
-            if (closed) {
-                return false;
-            }
-            owners.put(consumer, owner);
-            if (consumer instanceof Consumption<?> consumption) {
-                consumption.onTermination(() -> owners.remove(consumer));
-                if (paused) {
-                    consumption.pause();
-                }
-            }
-            return true;
-        } finally {
-            lock.unlock();
+    private synchronized boolean track(QueueConsumer consumer, O owner) {
+        if (closed) {
+            return false;
         }
+        owners.put(consumer, owner);
+        if (consumer instanceof Consumption<?> consumption) {
+            consumption.onTermination(() -> owners.remove(consumer));
+            if (paused) {
+                consumption.pause();
+            }
+        }
+        return true;
     }
 
     /**
@@ -83,14 +76,9 @@ public final class Workers<O> {
     /**
      * Stops receiving, releases prefetched elements and starts the grace period of running listeners. Does not wait.
      */
-    public void pause() {
-        lock.lock();
-        try {
-            paused = true;
-            consumptions(owners.keySet()).forEach(Consumption::pause);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void pause() {
+        paused = true;
+        consumptions(owners.keySet()).forEach(Consumption::pause);
     }
 
     /**
@@ -98,14 +86,11 @@ public final class Workers<O> {
      * grace period keeps running.
      */
     public void drain() {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (drained) {
                 return;
             }
             pause();
-        } finally {
-            lock.unlock();
         }
         boolean interrupted = Thread.interrupted(); // an earlier interrupt must not cause work to be repeated
         try {
@@ -113,11 +98,8 @@ public final class Workers<O> {
         } catch (InterruptedException e) {
             interrupted = true;
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             drained = paused;
-        } finally {
-            lock.unlock();
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -125,24 +107,16 @@ public final class Workers<O> {
     }
 
     /** Resumes receiving. */
-    public void resume() {
-        lock.lock();
-        try {
-            paused = false;
-            drained = false;
-            consumptions(owners.keySet()).forEach(Consumption::resume);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void resume() {
+        paused = false;
+        drained = false;
+        consumptions(owners.keySet()).forEach(Consumption::resume);
     }
 
     /** Closes all consumers, including those that are added later. */
     public void closeAll() {
-        lock.lock();
-        try {
+        synchronized (this) {
             closed = true;
-        } finally {
-            lock.unlock();
         }
         close(owner -> true);
     }

@@ -18,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.management.MBeanServer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +35,8 @@ public final class NGridManagement implements AutoCloseable {
     /** The HTTP content type of {@link #metrics}. */
     public static final String METRICS_CONTENT_TYPE = Exposition.CONTENT_TYPE;
 
-    /** Makes the check for a node's name and its registration one step. Closing waits for threads, so this is not a monitor. */
-    private static final ReentrantLock LIFE_CYCLE = new ReentrantLock();
+    /** Makes the check for a node's name and its registration one step. */
+    private static final Object LIFE_CYCLE = new Object();
 
     private final NGridNode node;
     private final MBeanServer server;
@@ -77,11 +76,8 @@ public final class NGridManagement implements AutoCloseable {
                             + node.getClass().getName());
         }
         NGridManagement management = new NGridManagement(node, server);
-        LIFE_CYCLE.lock();
-        try {
+        synchronized (LIFE_CYCLE) {
             management.open(view);
-        } finally {
-            LIFE_CYCLE.unlock();
         }
         return management;
     }
@@ -177,13 +173,10 @@ public final class NGridManagement implements AutoCloseable {
     /** Unregisters all MBeans of the node, and stops the threads of the management. The node keeps running. */
     @Override
     public void close() {
-        LIFE_CYCLE.lock();
-        try {
+        synchronized (LIFE_CYCLE) {
             if (service != null) {
                 release();
             }
-        } finally {
-            LIFE_CYCLE.unlock();
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -39,7 +38,7 @@ final class GridLifecycle
     private final Jobs source;
     private final ApplicationContext context;
     private final Queue<Runnable> stops = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
     private volatile List<Jobs.Job> jobs = List.of();
     private volatile @Nullable Steps steps;
     private volatile boolean closing;
@@ -70,8 +69,7 @@ final class GridLifecycle
 
     @Override
     public void start() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             Steps started = Steps.start(node);
             declarations.forEach(declared -> started.add(declared.section(), () -> declared.create(node)));
             jobs.forEach(job -> started.add(job.section(), job.prepare()));
@@ -80,8 +78,6 @@ final class GridLifecycle
                 startJobs(started);
             }
             started.runDue();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -100,16 +96,13 @@ final class GridLifecycle
     }
 
     private void becomeReady() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             Steps current = steps;
             if (!ready && current != null) {
                 startJobs(current);
                 current.runDue();
             }
             ready = true;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -130,8 +123,7 @@ final class GridLifecycle
     /** It blocks instead of using Spring's callback, whose timeout could be shorter than a grace period. */
     @Override
     public void stop() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             Steps current = steps;
             declaredBeforeStop = hasDeclared();
             steps = null;
@@ -152,8 +144,6 @@ final class GridLifecycle
                     .toList();
             threads.forEach(Thread::start);
             threads.forEach(Uninterruptibly::join);
-        } finally {
-            lock.unlock();
         }
     }
 

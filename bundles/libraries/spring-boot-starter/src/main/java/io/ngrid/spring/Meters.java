@@ -24,7 +24,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -59,9 +58,7 @@ final class Meters implements MeterBinder, AutoCloseable {
     private volatile Map<Series, Sample> samples = Map.of();
     private volatile boolean closed;
 
-    private final ReentrantLock lock = new ReentrantLock();
-
-    // Guarded by lock.
+    // Guarded by this.
     private final Map<MeterRegistry, Map<Series, Meter>> registered = new IdentityHashMap<>();
     private final Map<MeterRegistry, Histograms> histograms = new IdentityHashMap<>();
 
@@ -71,8 +68,7 @@ final class Meters implements MeterBinder, AutoCloseable {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        lock.lock();
-        try {
+        synchronized (this) {
             if (registered.isEmpty()) {
                 timer.repeat(PERIOD_NANOS, this::update);
             }
@@ -80,19 +76,12 @@ final class Meters implements MeterBinder, AutoCloseable {
             if (HAS_PROMETHEUS) {
                 Histograms.registriesIn(registry).forEach(each -> histograms.computeIfAbsent(each, Histograms::new));
             }
-        } finally {
-            lock.unlock();
         }
         update();
     }
 
-    private void update() {
-        lock.lock();
-        try {
-            mirror(Exposition.collect(monitoring()));
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void update() {
+        mirror(Exposition.collect(monitoring()));
     }
 
     private @Nullable Monitoring monitoring() {

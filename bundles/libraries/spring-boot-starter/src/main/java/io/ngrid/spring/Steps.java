@@ -13,7 +13,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +41,7 @@ final class Steps {
 
     private final NGridNode node;
     private final Queue<Step> open = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock running = new ReentrantLock();
+    private final Object running = new Object();
     private final Thread thread = Threads.daemon("ngrid-spring-steps", this::repeat);
     private volatile boolean closed;
 
@@ -96,15 +95,12 @@ final class Steps {
         if (!node.canServe()) {
             return;
         }
-        running.lock();
-        try {
+        synchronized (running) {
             for (Step step : open) {
                 if (closed || (System.nanoTime() - step.due >= 0 && !attempt(step))) {
                     return;
                 }
             }
-        } finally {
-            running.unlock();
         }
     }
 
@@ -136,7 +132,8 @@ final class Steps {
         closed = true;
         thread.interrupt();
         Uninterruptibly.join(thread);
-        running.lock(); // the thread that starts the application may still be in an action
-        running.unlock();
+        synchronized (running) {
+            // The thread that starts the application may still have been in an action.
+        }
     }
 }

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,6 @@ final class Reopening implements InvocationHandler {
     private final Supplier<NGridNode> current;
     private final EntryOwner entries;
     private final Opener opener;
-    private final ReentrantLock lock = new ReentrantLock();
 
     /** The codec of a topic, which its subscriptions share. */
     private final @Nullable Codec<?> codec;
@@ -51,7 +49,7 @@ final class Reopening implements InvocationHandler {
     /** A map returns the same view each time, because that of its values compares by identity. */
     private final Map<Method, Object> views = new ConcurrentHashMap<>();
 
-    // Guarded by lock.
+    // Guarded by this.
     private @Nullable NGridNode openedOn;
     private @Nullable Object target;
 
@@ -88,11 +86,8 @@ final class Reopening implements InvocationHandler {
         if (handler == null) {
             return handle;
         }
-        handler.lock.lock();
-        try {
+        synchronized (handler) {
             return handler.target;
-        } finally {
-            handler.lock.unlock();
         }
     }
 
@@ -151,17 +146,12 @@ final class Reopening implements InvocationHandler {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private Object target() throws Throwable {
-        lock.lock();
-        try {
-            NGridNode node = current.get();
-            if (target == null || node != openedOn) {
-                target = opener.open();
-                openedOn = node;
-            }
-            return target;
-        } finally {
-            lock.unlock();
+    private synchronized Object target() throws Throwable {
+        NGridNode node = current.get();
+        if (target == null || node != openedOn) {
+            target = opener.open();
+            openedOn = node;
         }
+        return target;
     }
 }

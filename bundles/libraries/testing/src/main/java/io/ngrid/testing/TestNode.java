@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,7 @@ public final class TestNode implements AutoCloseable {
     private final NGridNode node;
 
     /** JUnit can close the node while the thread of a test that has timed out still restarts it. */
-    private final ReentrantLock lifecycle = new ReentrantLock();
+    private final Object lifecycle = new Object();
 
     private volatile Incarnation current;
     private volatile Duration runTimeout = Duration.ofMinutes(1);
@@ -152,8 +151,7 @@ public final class TestNode implements AutoCloseable {
      * @since 1.9
      */
     public void schedule(Path file) {
-        lifecycle.lock();
-        try {
+        synchronized (lifecycle) {
             MergedDeclarations.in(file).ifPresent(problem -> {
                 throw new ConfigurationException(problem + ". Give each its own file");
             });
@@ -161,8 +159,6 @@ public final class TestNode implements AutoCloseable {
             Runnable declare = () -> open().scheduler().register(definition, file.toString(), false);
             declare.run();
             scheduleFiles.add(declare);
-        } finally {
-            lifecycle.unlock();
         }
     }
 
@@ -194,8 +190,7 @@ public final class TestNode implements AutoCloseable {
      * @since 1.6
      */
     public <T> T connectionFactory(Class<T> type) {
-        lifecycle.lock();
-        try {
+        synchronized (lifecycle) {
             var unused = open();
             try {
                 Constructor<? extends T> factory = Class.forName(
@@ -212,8 +207,6 @@ public final class TestNode implements AutoCloseable {
                                 + (type.getName().startsWith("javax.") ? "" : "jakarta-") + "jms-client",
                         e);
             }
-        } finally {
-            lifecycle.unlock();
         }
     }
 
@@ -256,8 +249,7 @@ public final class TestNode implements AutoCloseable {
      */
     public void restart() {
         requireOutsideListener("restart");
-        lifecycle.lock();
-        try {
+        synchronized (lifecycle) {
             NGridNode old = open().node();
             if (server != null) {
                 server.unbind();
@@ -270,8 +262,6 @@ public final class TestNode implements AutoCloseable {
                 server.bind(current.node());
                 current.awaitOwnersOfTemporaries();
             }
-        } finally {
-            lifecycle.unlock();
         }
     }
 
@@ -351,15 +341,12 @@ public final class TestNode implements AutoCloseable {
     /** Stops the node and discards its data. Idempotent. */
     @Override
     public void close() {
-        lifecycle.lock();
-        try {
+        synchronized (lifecycle) {
             closed = true;
             if (server != null) {
                 server.close();
                 server = null;
             }
-        } finally {
-            lifecycle.unlock();
         }
         held.close();
         current.node().close();

@@ -17,7 +17,6 @@ import jakarta.jms.Topic;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsSession;
@@ -34,8 +33,6 @@ final class LentConnection extends JmsPoolConnection {
     private final ConnectionPool pool;
     private final AtomicBoolean returned = new AtomicBoolean();
     private final Map<JmsPoolSession, JmsSession> realSessions = new ConcurrentHashMap<>();
-    private final ReentrantLock identifying = new ReentrantLock();
-    private final ReentrantLock closing = new ReentrantLock();
     private volatile SessionCache cache;
     private volatile boolean used;
     private volatile boolean identified;
@@ -65,28 +62,23 @@ final class LentConnection extends JmsPoolConnection {
 
     /** The ID is sent when a connection opens, and is released when it closes. Such a connection is never reused. */
     @Override
-    public void setClientID(String clientId) throws JMSException {
-        identifying.lock();
-        try {
-            checkClosed();
-            if (used || identified) {
-                throw new IllegalStateException("The client ID must be set once, before the connection is used");
-            }
-            if (cache.real().isConnected()) {
-                SessionCache previous = cache;
-                SessionCache fresh = pool.open(previous.login());
-                fresh.real().setExceptionListener(previous.real().getExceptionListener());
-                fresh.incrementReferenceCount();
-                cache = fresh;
-                connection = fresh;
-                previous.decrementReferenceCount();
-                giveBack(previous);
-            }
-            identified = true;
-            cache.real().setClientID(clientId);
-        } finally {
-            identifying.unlock();
+    public synchronized void setClientID(String clientId) throws JMSException {
+        checkClosed();
+        if (used || identified) {
+            throw new IllegalStateException("The client ID must be set once, before the connection is used");
         }
+        if (cache.real().isConnected()) {
+            SessionCache previous = cache;
+            SessionCache fresh = pool.open(previous.login());
+            fresh.real().setExceptionListener(previous.real().getExceptionListener());
+            fresh.incrementReferenceCount();
+            cache = fresh;
+            connection = fresh;
+            previous.decrementReferenceCount();
+            giveBack(previous);
+        }
+        identified = true;
+        cache.real().setClientID(clientId);
     }
 
     /** Frameworks set their ID only if there is none, so the generated one of a reused connection stays hidden. */
@@ -221,8 +213,7 @@ final class LentConnection extends JmsPoolConnection {
 
     /** The lock keeps a second caller from stopping the listeners of the connection's next user. */
     private void closeOnce() throws JMSException {
-        closing.lock();
-        try {
+        synchronized (returned) {
             if (returned.get()) {
                 return;
             }
@@ -245,8 +236,6 @@ final class LentConnection extends JmsPoolConnection {
                     giveBack(cache);
                 }
             }
-        } finally {
-            closing.unlock();
         }
     }
 

@@ -11,7 +11,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.qpid.jms.JmsContext;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class LentContext implements InvocationHandler {
     private final LentConnection lent;
     private final AtomicInteger sharers;
-    private final ReentrantLock closing = new ReentrantLock();
 
     private volatile JMSContext real;
     private volatile boolean closed;
@@ -107,21 +105,16 @@ final class LentContext implements InvocationHandler {
         releaseConnection();
     }
 
-    private void releaseConnection() {
-        closing.lock();
-        try {
-            if (!closed) {
-                closed = true;
-                if (sharers.decrementAndGet() == 0) {
-                    try {
-                        lent.close();
-                    } catch (JMSException e) {
-                        throw JmsExceptionSupport.createRuntimeException(e);
-                    }
+    private synchronized void releaseConnection() {
+        if (!closed) {
+            closed = true;
+            if (sharers.decrementAndGet() == 0) {
+                try {
+                    lent.close();
+                } catch (JMSException e) {
+                    throw JmsExceptionSupport.createRuntimeException(e);
                 }
             }
-        } finally {
-            closing.unlock();
         }
     }
 }

@@ -6,7 +6,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.apache.qpid.jms.provider.failover.FailoverProvider;
@@ -23,10 +22,6 @@ final class LocalServer {
 
     private final Set<FailoverProvider> providers = new HashSet<>();
     private @Nullable URI address;
-
-    /** Is open exactly while there is an address. */
-    private CountDownLatch running = new CountDownLatch(1);
-
     private String user = "";
     private String password = "";
     private volatile BiPredicate<String, String> passwordCheck = (name, secret) -> true;
@@ -42,13 +37,13 @@ final class LocalServer {
         URI current = URI.create("amqp://" + login.getHost() + ":" + login.getPort());
         address = current;
         providers.forEach(provider -> provider.add(current));
-        running.countDown();
+        notifyAll();
     }
 
-    void awaitRunning() throws JMSException {
+    synchronized void awaitRunning() throws JMSException {
         long deadline = System.nanoTime() + WAIT.toNanos();
         try {
-            for (CountDownLatch start = nextStart(); start != null; start = nextStart()) {
+            while (address == null) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     JMSException absent = new JMSException("NGrid's AMQP server has not started within "
@@ -56,7 +51,7 @@ final class LocalServer {
                     absent.initCause(new NodeClosedException("the AMQP server is not running"));
                     throw absent;
                 }
-                var unused = start.await(left, TimeUnit.NANOSECONDS);
+                TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -64,16 +59,11 @@ final class LocalServer {
         }
     }
 
-    private synchronized @Nullable CountDownLatch nextStart() {
-        return address == null ? running : null;
-    }
-
     synchronized void stopped() {
         URI previous = address;
         if (previous != null) {
             providers.forEach(provider -> provider.remove(previous));
             address = null;
-            running = new CountDownLatch(1);
         }
     }
 

@@ -10,7 +10,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +47,6 @@ final class NioFile implements DiskFile {
     private final OpenFiles openFiles;
     private final OpenFiles.Entry entry;
     private final PresenceCheck presence;
-    private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable Window window;
     private volatile long knownSize;
@@ -148,22 +146,17 @@ final class NioFile implements DiskFile {
         }
     }
 
-    /** Shares its lock with {@link #truncateTo} and {@link #close}: the writer and the channel share the file position. */
-    private void write(byte[] bytes, int from, int count, long position) throws IOException {
-        lock.lock();
+    /** Synchronized with {@link #truncateTo} and {@link #close}: the writer and the channel share the file position. */
+    private synchronized void write(byte[] bytes, int from, int count, long position) throws IOException {
+        if (writer == null) {
+            throw new AccessDeniedException(path + " is opened read-only");
+        }
+        checkOpen();
         try {
-            if (writer == null) {
-                throw new AccessDeniedException(path + " is opened read-only");
-            }
-            checkOpen();
-            try {
-                writer.write(bytes, from, count, position);
-            } catch (IOException e) {
-                sizeChanged = true; // the write may have been partial
-                throw shortages.ofWrite(e, path);
-            }
-        } finally {
-            lock.unlock();
+            writer.write(bytes, from, count, position);
+        } catch (IOException e) {
+            sizeChanged = true; // the write may have been partial
+            throw shortages.ofWrite(e, path);
         }
     }
 
@@ -223,19 +216,14 @@ final class NioFile implements DiskFile {
         }
     }
 
-    private void truncateTo(long size) throws IOException {
-        lock.lock();
+    private synchronized void truncateTo(long size) throws IOException {
         try {
-            try {
-                channel.truncate(size);
-            } catch (IOException e) {
-                throw shortages.ofWrite(e, path);
-            }
-            knownSize = size;
-            sizeChanged = true;
-        } finally {
-            lock.unlock();
+            channel.truncate(size);
+        } catch (IOException e) {
+            throw shortages.ofWrite(e, path);
         }
+        knownSize = size;
+        sizeChanged = true;
     }
 
     /** Also covers mapped writes, which go to the same page cache. */
@@ -252,15 +240,10 @@ final class NioFile implements DiskFile {
     }
 
     @Override
-    public void close() throws IOException {
-        lock.lock();
-        try {
-            openFiles.remove(entry);
-            window = null;
-            closeDescriptors();
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void close() throws IOException {
+        openFiles.remove(entry);
+        window = null;
+        closeDescriptors();
     }
 
     private void closeDescriptors() throws IOException {

@@ -67,7 +67,6 @@ public final class CallbackExecutor implements AutoCloseable {
     private final CallbackLog log = new CallbackLog();
     private final Thread watchdog;
     private final AtomicInteger blockedCallers = new AtomicInteger();
-    private final Waiters waiters = new Waiters();
 
     // Guarded by this, including the fields of queues and runners.
     private final TaskQueue shared = new TaskQueue();
@@ -127,7 +126,7 @@ public final class CallbackExecutor implements AutoCloseable {
     public void retire() {
         synchronized (this) {
             closed = true;
-            waiters.signalAll();
+            notifyAll();
         }
         threads().forEach(LockSupport::unpark);
     }
@@ -153,13 +152,25 @@ public final class CallbackExecutor implements AutoCloseable {
         }
         long caller = Thread.currentThread().getId();
         long deadline = System.nanoTime() + (isCallbackThread() ? 0 : timeoutNanos);
-        if (!Uninterruptibly.until(deadline, nanos -> waiters.await(() -> hasRoom(caller), nanos))) {
+        if (!Uninterruptibly.until(deadline, nanos -> awaitRoom(caller, nanos))) {
             throw overloaded();
         }
     }
 
+    private synchronized boolean awaitRoom(long caller, long nanos) throws InterruptedException {
+        long start = System.nanoTime();
+        while (!hasRoom(caller)) {
+            long left = nanos - (System.nanoTime() - start);
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return true;
+    }
+
     /** Throws if waiting would be in vain. */
-    private synchronized boolean hasRoom(long caller) {
+    private boolean hasRoom(long caller) {
         if ((closed && parent == null) || !queueOf(caller).refuses()) { // a retired child stays bounded
             return true;
         }
@@ -327,7 +338,7 @@ public final class CallbackExecutor implements AutoCloseable {
         boolean now = shared.refuses() || isolated.refuses();
         if (congested || now) {
             congested = now;
-            waiters.signalAll();
+            notifyAll();
         }
     }
 

@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +34,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
     private final HeldEntries all;
     private final boolean resumes;
     private final Function<V, byte[]> encoder;
-    private final ReentrantLock updates = new ReentrantLock();
+    private final Object updates = new Object();
     private final CompletableFuture<Boolean> removed = new CompletableFuture<>();
 
     // Guarded by this.
@@ -176,11 +175,8 @@ final class EntryHandle<V> implements HeldEntry<V> {
     @Override
     public boolean update(V value) {
         Objects.requireNonNull(value, "value");
-        updates.lock();
-        try {
+        synchronized (updates) {
             return acceptsUpdates() && write(encoder.apply(value));
-        } finally {
-            updates.unlock();
         }
     }
 
@@ -274,17 +270,16 @@ final class EntryHandle<V> implements HeldEntry<V> {
     }
 
     private void repeatUpdate() {
-        updates.lock();
         try {
-            byte[] latest;
-            synchronized (this) {
-                latest = state.unwrittenValue();
+            synchronized (updates) {
+                byte[] latest;
+                synchronized (this) {
+                    latest = state.unwrittenValue();
+                }
+                var unused = latest != null && write(latest);
             }
-            var unused = latest != null && write(latest);
         } catch (RuntimeException e) {
             logFailure(e);
-        } finally {
-            updates.unlock();
         }
         endRecoveryStep();
     }

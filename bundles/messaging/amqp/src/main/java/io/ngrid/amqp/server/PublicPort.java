@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,6 @@ final class PublicPort {
     private final AmqpConfig config;
     private final EventLoops loops;
     private final Realm realm;
-    private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable ServerTls tls;
     private volatile @Nullable Listener listener;
     private volatile @Nullable String problem;
@@ -61,39 +59,33 @@ final class PublicPort {
     }
 
     /** Blocks for files and name resolution. */
-    void maintain() {
-        lock.lock();
+    synchronized void maintain() {
+        if (closed) {
+            return;
+        }
         try {
-            if (closed) {
-                return;
+            if (tls != null) {
+                tls.loader().refresh();
+            } else if (config.tlsCertificate().isPresent()) {
+                tls = ServerTls.load(config);
             }
-            try {
-                if (tls != null) {
-                    tls.loader().refresh();
-                } else if (config.tlsCertificate().isPresent()) {
-                    tls = ServerTls.load(config);
-                }
-                if (listener == null) {
-                    Listener opened = Listener.open(resolve(), server, loops, realm, tls);
-                    listener = opened;
-                    problem = null;
-                    port = opened.address().getPort();
-                    LOG.info("The AMQP server listens on {} {} TLS", endpoint(), tls == null ? "without" : "with");
-                }
+            if (listener == null) {
+                Listener opened = Listener.open(resolve(), server, loops, realm, tls);
+                listener = opened;
                 problem = null;
-            } catch (IOException | RuntimeException e) {
-                String text = Printable.message(
-                        listener == null
-                                ? "The AMQP server cannot listen on " + endpoint() + ", and keeps trying: "
-                                        + e.getMessage()
-                                : "The AMQP server keeps its previous certificate: " + e.getMessage());
-                if (!text.equals(problem)) {
-                    LOG.warn("{}", text);
-                }
-                problem = text;
+                port = opened.address().getPort();
+                LOG.info("The AMQP server listens on {} {} TLS", endpoint(), tls == null ? "without" : "with");
             }
-        } finally {
-            lock.unlock();
+            problem = null;
+        } catch (IOException | RuntimeException e) {
+            String text = Printable.message(
+                    listener == null
+                            ? "The AMQP server cannot listen on " + endpoint() + ", and keeps trying: " + e.getMessage()
+                            : "The AMQP server keeps its previous certificate: " + e.getMessage());
+            if (!text.equals(problem)) {
+                LOG.warn("{}", text);
+            }
+            problem = text;
         }
     }
 
@@ -105,16 +97,11 @@ final class PublicPort {
         return new InetSocketAddress(address, config.port());
     }
 
-    void close() {
-        lock.lock();
-        try {
-            closed = true;
-            Listener open = listener;
-            if (open != null) {
-                open.close();
-            }
-        } finally {
-            lock.unlock();
+    synchronized void close() {
+        closed = true;
+        Listener open = listener;
+        if (open != null) {
+            open.close();
         }
     }
 }

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import shaded.io.ngrid.amqp.netty.util.NetUtil;
 
@@ -39,7 +38,6 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
     private final TaskTimer loginChecks = new TaskTimer("ngrid-amqp-login-check");
     private final UserRealm users;
     private final @Nullable PublicPort publicPort;
-    private final ReentrantLock lifecycle = new ReentrantLock();
     private volatile @Nullable Listener localPort;
 
     private RunningServer(AmqpConfig config, Backend backend) {
@@ -99,26 +97,21 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
     }
 
     @Override
-    public LocalLogin issueLogin(String user, Set<String> roles) {
-        lifecycle.lock();
-        try {
-            if (context.isClosing()) {
-                throw new NGridException("The AMQP server is closed");
-            }
-            Listener listener = localPort;
-            if (listener == null) {
-                try {
-                    InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-                    listener = Listener.open(anyPort, context, loops, this::localLogin, null);
-                } catch (IOException e) {
-                    throw new NGridException("The AMQP server cannot open a loopback port: " + e.getMessage(), e);
-                }
-                localPort = listener;
-            }
-            return context.localRealm().issue("amqp://" + describe(listener), user, roles);
-        } finally {
-            lifecycle.unlock();
+    public synchronized LocalLogin issueLogin(String user, Set<String> roles) {
+        if (context.isClosing()) {
+            throw new NGridException("The AMQP server is closed");
         }
+        Listener listener = localPort;
+        if (listener == null) {
+            try {
+                InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+                listener = Listener.open(anyPort, context, loops, this::localLogin, null);
+            } catch (IOException e) {
+                throw new NGridException("The AMQP server cannot open a loopback port: " + e.getMessage(), e);
+            }
+            localPort = listener;
+        }
+        return context.localRealm().issue("amqp://" + describe(listener), user, roles);
     }
 
     /** An application may pass its own user to the connection factory that uses the local port. */
@@ -176,33 +169,28 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
     }
 
     @Override
-    public void close() {
-        lifecycle.lock();
+    public synchronized void close() {
+        if (context.isClosing()) {
+            return;
+        }
+        context.beginClosing();
         try {
-            if (context.isClosing()) {
-                return;
+            if (publicPort != null) {
+                publicPort.close();
             }
-            context.beginClosing();
-            try {
-                if (publicPort != null) {
-                    publicPort.close();
-                }
-                Listener local = localPort;
-                if (local != null) {
-                    local.close();
-                }
-                dismissConnections();
-                context.backend().close();
-            } finally {
-                maintenance.close();
-                loginChecks.close();
-                users.shutdown();
-                loops.shutdown();
-                threads.join(CLOSE_TIMEOUT);
-                CallerThreads.clean();
+            Listener local = localPort;
+            if (local != null) {
+                local.close();
             }
+            dismissConnections();
+            context.backend().close();
         } finally {
-            lifecycle.unlock();
+            maintenance.close();
+            loginChecks.close();
+            users.shutdown();
+            loops.shutdown();
+            threads.join(CLOSE_TIMEOUT);
+            CallerThreads.clean();
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConsumerId;
@@ -51,7 +50,7 @@ final class ConsumerBuffer {
     private volatile CompletableFuture<?> handover = CompletableFuture.completedFuture(null);
 
     /** Held while a listener's failure is handled. */
-    private final ReentrantLock failing = new ReentrantLock();
+    private final Object failing = new Object();
 
     private volatile @Nullable AsyncResult stopping;
 
@@ -174,22 +173,18 @@ final class ConsumerBuffer {
 
     /** Returns a message that a listener has left unfinished, and all after it. The result is false for any other message. */
     boolean listenerFailed(Prefetched message) {
-        failing.lock();
-        try {
+        synchronized (failing) {
             boolean isUnfinished = message.equals(inListener);
             if (isUnfinished) {
                 Buffers.reset(List.of(this), ACK_TYPE.MODIFIED_FAILED, () -> {});
             }
             return isUnfinished;
-        } finally {
-            failing.unlock();
         }
     }
 
     /** Returns one of several taken messages as failed, together with the later ones of its group. */
     void failOne(Prefetched message) {
-        failing.lock();
-        try {
+        synchronized (failing) {
             if (message.group() == null) {
                 settle(message, ACK_TYPE.MODIFIED_FAILED);
                 return;
@@ -197,8 +192,6 @@ final class ConsumerBuffer {
             stop();
             giveBack(message::isInGroupOf, ACK_TYPE.MODIFIED_FAILED);
             start();
-        } finally {
-            failing.unlock();
         }
     }
 
@@ -212,14 +205,11 @@ final class ConsumerBuffer {
 
     /** Reports an {@link Error} of a listener that has just ended, because a close could overtake its {@link ListenerWatch}. */
     void afterLastListener() {
-        failing.lock();
-        try {
+        synchronized (failing) {
             if (!Objects.equals(
                     inListener, ListenerWatch.current())) { // a listener may return its own session to a pool
                 beforeDelivery();
             }
-        } finally {
-            failing.unlock();
         }
     }
 

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -32,9 +31,6 @@ final class UnconfirmedSends {
     /** The first failure of each session that its application has not been told. */
     private final Map<JmsSessionId, ProviderException> failures = new HashMap<>();
 
-    /** Exists while a caller waits for {@link #unconfirmed} to shrink. It waits outside the monitor, which would pin a virtual thread. */
-    private @Nullable CountDownLatch removal;
-
     /** Makes Qpid JMS report the outcome, and returns the request to use. */
     AsyncResult track(JmsOutboundMessageDispatch envelope, AsyncResult request) {
         boolean hasListener = envelope.isCompletionRequired();
@@ -59,7 +55,7 @@ final class UnconfirmedSends {
     synchronized void completed(
             JmsOutboundMessageDispatch envelope, @Nullable ProviderException failure, Runnable toListener) {
         Boolean hasListener = unconfirmed.remove(envelope);
-        signalRemoval();
+        notifyAll();
         if (Boolean.TRUE.equals(hasListener)) {
             toListener.run();
         } else if (hasListener != null && failure != null) {
@@ -68,7 +64,7 @@ final class UnconfirmedSends {
     }
 
     /** Fails the pipelined sends. */
-    void connectionLost() {
+    synchronized void connectionLost() {
         abandon(
                 false,
                 envelope -> true,
@@ -104,7 +100,7 @@ final class UnconfirmedSends {
      * @param timeoutMillis negative for none
      * @param report gives an abandoned send its outcome
      */
-    void abandon(
+    synchronized void abandon(
             boolean withListener,
             Predicate<JmsOutboundMessageDispatch> selected,
             long timeoutMillis,
@@ -114,37 +110,22 @@ final class UnconfirmedSends {
         Predicate<Map.Entry<JmsOutboundMessageDispatch, Boolean>> awaited =
                 send -> send.getValue() == withListener && selected.test(send.getKey());
         boolean interrupted = false;
-        while (true) {
-            CountDownLatch next;
-            synchronized (this) {
-                if (unconfirmed.entrySet().stream().noneMatch(awaited) || deadline - System.nanoTime() <= 0) {
-                    List<JmsOutboundMessageDispatch> late = unconfirmed.entrySet().stream()
-                            .filter(awaited)
-                            .map(Map.Entry::getKey)
-                            .toList();
-                    late.forEach(unconfirmed::remove);
-                    signalRemoval();
-                    late.forEach(report);
-                    break;
-                }
-                next = removal == null ? new CountDownLatch(1) : removal;
-                removal = next;
-            }
+        while (unconfirmed.entrySet().stream().anyMatch(awaited) && deadline - System.nanoTime() > 0) {
             try {
-                var unused = next.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
             } catch (InterruptedException e) {
                 interrupted = true;
             }
         }
+        List<JmsOutboundMessageDispatch> late = unconfirmed.entrySet().stream()
+                .filter(awaited)
+                .map(Map.Entry::getKey)
+                .toList();
+        late.forEach(unconfirmed::remove);
+        notifyAll();
+        late.forEach(report);
         if (interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private void signalRemoval() {
-        if (removal != null) {
-            removal.countDown();
-            removal = null;
         }
     }
 

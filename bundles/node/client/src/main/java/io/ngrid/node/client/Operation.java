@@ -117,7 +117,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
             sending = true;
         }
         CompletableFuture<R> call = null;
-        try { // outside the monitor, because a virtual thread that waits for admission would otherwise pin its carrier
+        try { // outside the monitor, because it can wait for admission
             call = submit.apply(Math.max(1, remainingNanos()));
         } catch (CodecException | NotExecutedException | IllegalArgumentException e) {
             // The key format of the map, the feature level or the length of a name rules it out.

@@ -1,13 +1,12 @@
 package io.ngrid.node.client;
 
-import io.ngrid.spi.callback.Waiters;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Something that must happen before operations can be sent, such as the creation of their queue. Thread-safe. */
 final class Prerequisite {
     private final CallOrder order;
-    private final Waiters waiters = new Waiters();
     private volatile @Nullable Supplier<RuntimeException> failure;
     private volatile boolean done;
 
@@ -22,7 +21,9 @@ final class Prerequisite {
      */
     void complete(@Nullable Supplier<RuntimeException> error) {
         order.release(this, error);
-        waiters.signalAll();
+        synchronized (this) {
+            notifyAll();
+        }
     }
 
     /** Only for the {@link CallOrder}, whose monitor keeps the outcome from changing while it adds an operation. */
@@ -44,7 +45,11 @@ final class Prerequisite {
     }
 
     /** Returns whether it is done. */
-    boolean await(long nanos) throws InterruptedException {
-        return waiters.await(this::isDone, nanos);
+    synchronized boolean await(long nanos) throws InterruptedException {
+        long start = System.nanoTime();
+        for (long left = nanos; !done && left > 0; left = nanos - (System.nanoTime() - start)) {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return done;
     }
 }

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +43,7 @@ public final class Scheduler implements AutoCloseable {
     private final TaskTimer timer;
     private final Map<String, Registration> registered = new ConcurrentSkipListMap<>();
     /** Held while schedules are advanced, which blocks on the cluster. */
-    private final ReentrantLock running = new ReentrantLock();
+    private final Object running = new Object();
 
     private TaskTimer.@Nullable Task tick; // guarded by this
 
@@ -161,8 +160,7 @@ public final class Scheduler implements AutoCloseable {
     /** Offers everything that is due. Returns the next due time in epoch milliseconds, or {@link Long#MAX_VALUE}. */
     public long runDue() {
         long next = Long.MAX_VALUE;
-        running.lock();
-        try {
+        synchronized (running) {
             if (!registered.isEmpty()) {
                 store.catchUp();
                 SharedCommits commits = new SharedCommits(store);
@@ -171,8 +169,6 @@ public final class Scheduler implements AutoCloseable {
                 }
                 commits.flush();
             }
-        } finally {
-            running.unlock();
         }
         return next;
     }
@@ -264,11 +260,8 @@ public final class Scheduler implements AutoCloseable {
         public void delete() {
             deleteLater();
             store.catchUp(); // without a quorum, the holder of the lock would add its own timeout
-            running.lock();
-            try {
+            synchronized (running) {
                 withdraw();
-            } finally {
-                running.unlock();
             }
         }
 

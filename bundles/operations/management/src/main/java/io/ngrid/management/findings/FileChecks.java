@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,6 @@ public final class FileChecks {
     private record Result(List<String> refusals, List<NodeCondition> doubts) {}
 
     private final @Nullable Path etc;
-    private final ReentrantLock lock = new ReentrantLock();
     private final ShippedLoginCheck shippedLogin = new ShippedLoginCheck();
     private Map<Path, String> versions = Map.of();
     private volatile Result result = new Result(List.of(), List.of());
@@ -42,35 +40,30 @@ public final class FileChecks {
     }
 
     /** Reads the files again if one has changed. */
-    public void refresh() {
-        lock.lock();
-        try {
-            if (etc == null) {
+    public synchronized void refresh() {
+        if (etc == null) {
+            return;
+        }
+        shippedLogin.refresh(etc);
+        Result next = new Result(new ArrayList<>(), new ArrayList<>());
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*")) {
+            Map<Path, String> current = new TreeMap<>();
+            files.forEach(file -> current.put(
+                    file, file.toFile().lastModified() + " " + file.toFile().length()));
+            if (current.equals(versions) && !current.isEmpty()) {
                 return;
             }
-            shippedLogin.refresh(etc);
-            Result next = new Result(new ArrayList<>(), new ArrayList<>());
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*")) {
-                Map<Path, String> current = new TreeMap<>();
-                files.forEach(file -> current.put(
-                        file, file.toFile().lastModified() + " " + file.toFile().length()));
-                if (current.equals(versions) && !current.isEmpty()) {
-                    return;
+            for (Path file : current.keySet()) {
+                if (file.toString().endsWith(".cfg")) {
+                    check(file, next);
                 }
-                for (Path file : current.keySet()) {
-                    if (file.toString().endsWith(".cfg")) {
-                        check(file, next);
-                    }
-                }
-                versions = current;
-            } catch (IOException e) {
-                versions = Map.of();
-                next.refusals().add(Printable.message("the files in " + etc + " cannot be checked: " + e));
             }
-            result = next;
-        } finally {
-            lock.unlock();
+            versions = current;
+        } catch (IOException e) {
+            versions = Map.of();
+            next.refusals().add(Printable.message("the files in " + etc + " cannot be checked: " + e));
         }
+        result = next;
     }
 
     /** The files that Karaf does not deliver, as of the last {@link #refresh}. Does not block. */

@@ -7,7 +7,6 @@ import io.ngrid.spi.admin.SearchOperations.Cause;
 import io.ngrid.spi.admin.SearchOperations.Phase;
 import io.ngrid.spi.admin.SearchOperations.Query;
 import io.ngrid.spi.admin.SearchOperations.Status;
-import io.ngrid.spi.callback.Waiters;
 import io.ngrid.spi.view.ElementStore;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +48,6 @@ final class Search {
     final ElementStore store;
     final ElementFilter filter;
     private final long total;
-    private final Waiters waiters = new Waiters();
 
     // Guarded by this.
     private final Matches matches = new Matches();
@@ -97,9 +95,13 @@ final class Search {
     }
 
     /** Returns early if the thread is interrupted, and preserves the interrupt. */
-    Status await(Duration timeout) {
+    synchronized Status await(Duration timeout) {
+        long start = System.nanoTime();
+        long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         try {
-            var unused = waiters.await(() -> !isRunning(), TimeUnit.NANOSECONDS.convert(timeout));
+            for (long left = nanos; isRunning() && left > 0; left = nanos - (System.nanoTime() - start)) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -170,7 +172,7 @@ final class Search {
         phase = next;
         outcome = message;
         endNanos = System.nanoTime();
-        waiters.signalAll();
+        notifyAll();
     }
 
     synchronized void cancel(String by) {

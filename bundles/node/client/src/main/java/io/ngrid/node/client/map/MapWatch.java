@@ -9,8 +9,6 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.spi.Configuration;
-import io.ngrid.spi.callback.Uninterruptibly;
-import io.ngrid.spi.callback.Waiters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,7 +67,6 @@ public final class MapWatch {
     final UpdateTurns turns = new UpdateTurns();
 
     private final NodeId node;
-    private final Waiters waiters = new Waiters();
 
     // Guarded by this, including the fields of the subscriptions.
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -187,7 +185,7 @@ public final class MapWatch {
         }
         subscriptions.forEach(Subscription::checkLoad);
         subscriptions.forEach(Subscription::signalIfCaughtUpIsDue);
-        waiters.signalAll();
+        notifyAll();
     }
 
     private static UUID clusterOf(GridState state) {
@@ -199,7 +197,7 @@ public final class MapWatch {
     public synchronized void close() {
         closed = true;
         List.copyOf(subscriptions).forEach(Subscription::close);
-        waiters.signalAll();
+        notifyAll();
     }
 
     synchronized GridState latest() {
@@ -211,17 +209,20 @@ public final class MapWatch {
      *
      * @return a state that includes the entry, or null after the timeout
      */
-    public @Nullable GridState awaitApplied(long index, long timeoutNanos) {
-        if (!endsWaitFor(index)) {
-            var unused = Uninterruptibly.until(
-                    System.nanoTime() + timeoutNanos, nanos -> waiters.await(() -> endsWaitFor(index), nanos));
+    public synchronized @Nullable GridState awaitApplied(long index, long timeoutNanos) {
+        long deadline = System.nanoTime() + timeoutNanos;
+        boolean interrupted = false;
+        while (latest.appliedIndex() < index && !closed && deadline - System.nanoTime() > 0) {
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
         }
-        GridState state = latest();
-        return state.appliedIndex() < index ? null : state;
-    }
-
-    private synchronized boolean endsWaitFor(long index) {
-        return latest.appliedIndex() >= index || closed;
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return latest.appliedIndex() < index ? null : latest;
     }
 
     /**

@@ -5,7 +5,6 @@ import io.ngrid.api.Names;
 import io.ngrid.api.consumer.FailureReason;
 import io.ngrid.api.consumer.TraceLimiter;
 import io.ngrid.spi.Backoff;
-import io.ngrid.spi.callback.Waiters;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -44,7 +43,6 @@ final class DecodeFailureGuard {
     private final LongSupplier nanoTime;
     private final TraceLimiter traces = new TraceLimiter();
     private final Backoff probeBackoff = new Backoff(MIN_PROBE_PAUSE_NANOS, MAX_PROBE_PAUSE_NANOS);
-    private final Waiters waiters = new Waiters();
     private int failures;
     private long failedProbes;
     private int maxFailures = FAILURE_THRESHOLD;
@@ -83,7 +81,7 @@ final class DecodeFailureGuard {
             pauseLogged = false;
             LOG.info("queue={}: its elements can be decoded again", queue);
         }
-        waiters.signalAll();
+        notifyAll();
     }
 
     /** A probe could not decode any element. */
@@ -147,27 +145,22 @@ final class DecodeFailureGuard {
     }
 
     /** Waits until a receive is allowed, a probe is due, or the deadline passes. */
-    Decision awaitDecision(long deadline) throws InterruptedException {
-        while (true) {
-            long remaining;
-            synchronized (this) {
-                if (!isPaused()) {
-                    return Decision.RECEIVE;
-                }
-                long now = nanoTime.getAsLong();
-                if (nextProbeNanos - now <= 0) {
-                    nextProbeNanos = now + probeBackoff.nextNanos();
-                    return Decision.PROBE;
-                }
-                if (nextReceiveNanos - now <= 0) {
-                    return Decision.RECEIVE;
-                }
-                if (deadline - now <= 0) {
-                    return Decision.TIMED_OUT;
-                }
-                remaining = Math.min(deadline - now, Math.min(nextReceiveNanos, nextProbeNanos) - now);
+    synchronized Decision awaitDecision(long deadline) throws InterruptedException {
+        while (isPaused()) {
+            long now = nanoTime.getAsLong();
+            if (nextProbeNanos - now <= 0) {
+                nextProbeNanos = now + probeBackoff.nextNanos();
+                return Decision.PROBE;
             }
-            var unused = waiters.await(() -> !isPaused(), Math.max(1_000_000, remaining));
+            if (nextReceiveNanos - now <= 0) {
+                return Decision.RECEIVE;
+            }
+            if (deadline - now <= 0) {
+                return Decision.TIMED_OUT;
+            }
+            long remaining = Math.min(deadline - now, Math.min(nextReceiveNanos, nextProbeNanos) - now);
+            TimeUnit.NANOSECONDS.timedWait(this, Math.max(1_000_000, remaining));
         }
+        return Decision.RECEIVE;
     }
 }
