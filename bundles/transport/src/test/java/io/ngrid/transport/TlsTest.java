@@ -276,7 +276,7 @@ class TlsTest {
     void recoversFromThreadExhaustion(@TempDir Path files) throws Exception {
         AtomicBoolean exhausted = new AtomicBoolean(true);
         Set<String> failed = ConcurrentHashMap.newKeySet();
-        // The factory fails, because from JDK 21 on an executor does not call an overridden Thread.start().
+        // The factory fails, because an executor does not call an overridden Thread.start().
         Function<String, ThreadFactory> threads = purpose -> task -> {
             if (exhausted.get()) {
                 failed.add(purpose);

@@ -1,6 +1,6 @@
 package io.ngrid.testkit;
 
-/** Newer JDKs refer to some classes softly, which a test for a leaked class loader must not count as a leak. */
+/** The JDK refers to some classes softly, which a test for a leaked class loader must not count as a leak. */
 public final class SoftReferences {
     private SoftReferences() {}
 

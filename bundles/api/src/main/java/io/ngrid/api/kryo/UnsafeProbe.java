@@ -8,12 +8,11 @@ import java.lang.reflect.Field;
 import java.util.List;
 
 /**
- * Prevents Kryo from probing {@code sun.misc.Unsafe}, which prints a warning on JDK 24 and later. Kryo reads its system
+ * Prevents Kryo from probing {@code sun.misc.Unsafe}, which prints a warning. Kryo reads its system
  * property once, during initialization, so the property is set only for that moment.
  */
 final class UnsafeProbe {
     private static final String PROPERTY = "kryo.unsafe";
-    private static final int FIRST_JDK_THAT_WARNS = 24;
 
     private static boolean decided;
     private static boolean skipped;
@@ -26,10 +25,7 @@ final class UnsafeProbe {
                 .filter(UnsafeProbe::formatDependsOnUnsafe)
                 .findFirst()
                 .orElse(null);
-        if (!decided
-                && dependent == null
-                && Runtime.version().feature() >= FIRST_JDK_THAT_WARNS
-                && System.getProperty(PROPERTY) == null) {
+        if (!decided && dependent == null && System.getProperty(PROPERTY) == null) {
             System.setProperty(PROPERTY, "false");
             try {
                 skipped = !Util.isUnsafeAvailable();

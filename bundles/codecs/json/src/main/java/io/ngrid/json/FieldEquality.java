@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * Compares the fields of two objects of one class with {@code equals}, much faster than reflection. A record's own
- * {@code equals} would do, but JDK 17 retains a component class of the last one that it linked, and so its bundle.
+ * {@code equals} would do, but the JDK softly refers to a component class of the last one that it linked, and so to its bundle.
  */
 final class FieldEquality {
     private final MethodHandle allEqual;

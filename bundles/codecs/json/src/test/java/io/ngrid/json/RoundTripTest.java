@@ -273,14 +273,9 @@ class RoundTripTest {
     }
 
     @Test
-    void rejectsADecimalWhoseExponentCannotBeRead() {
-        Codec<Price> codec = JsonCodecs.of(Price.class);
+    void copiesADecimalWithAHugeExponent() {
         Price huge = new Price(BigDecimal.valueOf(10, -Integer.MAX_VALUE));
-        if (Runtime.version().feature() < 19) { // Later releases parse an exponent beyond the range of int.
-            assertThatThrownBy(() -> codec.encode(huge)).hasMessageContainingAll("is rejected", "at /amount");
-        } else {
-            assertThat(copy(huge)).isEqualTo(huge);
-        }
+        assertThat(copy(huge)).isEqualTo(huge);
         Price readable = new Price(BigDecimal.valueOf(1, -2_000_000));
         assertThat(copy(readable)).isEqualTo(readable);
     }

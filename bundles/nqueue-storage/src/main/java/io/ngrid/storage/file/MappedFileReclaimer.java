@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees the space of deleted files that are still mapped. Java 17 unmaps only at garbage collection, so such a file is
+ * Frees the space of deleted files that are still mapped. A buffer is unmapped only at garbage collection, so such a file is
  * truncated instead. That must wait until the deletion is durable, or a power cut could bring back an empty file.
  */
 final class MappedFileReclaimer {

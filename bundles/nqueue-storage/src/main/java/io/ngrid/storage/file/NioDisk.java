@@ -202,7 +202,7 @@ public final class NioDisk implements Disk {
     }
 
     private void createDirectories(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) { // early updates of JDK 17 reject a symbolic link to a directory
+        if (!Files.isDirectory(directory)) { // the usual case, which would otherwise cost an exception
             try {
                 Files.createDirectories(directory, permissions("rwx------"));
             } catch (IOException e) {

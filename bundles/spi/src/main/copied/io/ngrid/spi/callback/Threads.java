@@ -1,7 +1,5 @@
 package io.ngrid.spi.callback;
 
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
@@ -26,12 +24,8 @@ public final class Threads {
     }
 
     /** Returns a daemon thread of a subclass, which {@code constructor} creates from a task and a name. It is not started. */
-    @SuppressWarnings("removal")
     public static Thread daemon(String name, Runnable body, BiFunction<Runnable, String, Thread> constructor) {
-        // Before JDK 24, a thread retains the class loaders of all its creator's callers, unless a privileged action
-        // creates it.
-        PrivilegedAction<Thread> creation = () -> constructor.apply(() -> runAndReleaseLoader(body), name);
-        Thread thread = Runtime.version().feature() < 24 ? AccessController.doPrivileged(creation) : creation.run();
+        Thread thread = constructor.apply(() -> runAndReleaseLoader(body), name);
         thread.setDaemon(true);
         return thread;
     }
