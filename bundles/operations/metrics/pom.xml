@@ -34,12 +34,6 @@
       <version>${prometheus.version}</version>
     </dependency>
     <dependency>
-      <groupId>javax.servlet</groupId>
-      <artifactId>javax.servlet-api</artifactId>
-      <version>3.1.0</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid</artifactId>
       <scope>test</scope>

@@ -1,41 +1,60 @@
 package io.ngrid.metrics;
 
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.http.HttpRequest;
+import io.ngrid.spi.http.HttpResponse;
+import io.ngrid.spi.http.Whiteboard;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
 import java.util.zip.GZIPOutputStream;
-import javax.servlet.Servlet;
-import javax.servlet.http.HttpServlet;
-import javax.servlet.http.HttpServletRequest;
-import javax.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 
 /** Serves the three endpoints, also while the node is starting, being upgraded or misconfigured. */
-@Component(service = Servlet.class, property = "osgi.http.whiteboard.servlet.pattern=/ngrid-metrics/*")
-public final class MetricsServlet extends HttpServlet {
-    private static final long serialVersionUID = 1L;
-
+@Component(service = {})
+public final class MetricsServlet {
     /** A scrape holds all series in the node's heap, and anyone who reaches the port can ask for one. */
     static final int MAX_SCRAPES = 4;
 
-    private final transient Semaphore scrapes = new Semaphore(MAX_SCRAPES);
+    private final Semaphore scrapes = new Semaphore(MAX_SCRAPES);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
-    transient volatile @Nullable Management management;
+    volatile @Nullable Management management;
 
-    @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    private @Nullable ServiceRegistration<?> registration;
+
+    @Activate
+    void activate(BundleContext context) {
+        registration = Whiteboard.register(context, "ngrid-metrics", "/ngrid-metrics/*", this::service);
+    }
+
+    @Deactivate
+    void deactivate() {
+        if (registration != null) {
+            registration.unregister();
+        }
+    }
+
+    void service(HttpRequest request, HttpResponse response) throws IOException {
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Content-Type-Options", "nosniff");
         if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")) {
             response.setHeader("Allow", "GET, HEAD");
-            send(response, HttpServletResponse.SC_METHOD_NOT_ALLOWED, "use GET\n");
+            send(response, HTTP_BAD_METHOD, "use GET\n");
             return;
         }
         Management current = management;
@@ -47,17 +66,17 @@ public final class MetricsServlet extends HttpServlet {
             default ->
                 send(
                         response,
-                        HttpServletResponse.SC_NOT_FOUND,
+                        HTTP_NOT_FOUND,
                         "use /ngrid-metrics/metrics, /ngrid-metrics/live or /ngrid-metrics/ready\n");
         }
     }
 
-    private void scrape(@Nullable Monitoring monitoring, HttpServletRequest request, HttpServletResponse response)
+    private void scrape(@Nullable Monitoring monitoring, HttpRequest request, HttpResponse response)
             throws IOException {
         if (!scrapes.tryAcquire()) {
             send(
                     response,
-                    HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+                    HTTP_UNAVAILABLE,
                     MAX_SCRAPES + " scrapes are in progress; try again later\n");
             return;
         }
@@ -79,14 +98,14 @@ public final class MetricsServlet extends HttpServlet {
         }
     }
 
-    private static void send(HttpServletResponse response, Probe probe) throws IOException {
+    private static void send(HttpResponse response, Probe probe) throws IOException {
         send(
                 response,
-                probe.passes() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+                probe.passes() ? HTTP_OK : HTTP_UNAVAILABLE,
                 probe.text());
     }
 
-    private static void send(HttpServletResponse response, int status, String text) throws IOException {
+    private static void send(HttpResponse response, int status, String text) throws IOException {
         response.setStatus(status);
         response.setContentType("text/plain; charset=utf-8");
         response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));

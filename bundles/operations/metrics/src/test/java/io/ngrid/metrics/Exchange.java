@@ -1,5 +1,7 @@
 package io.ngrid.metrics;
 
+import io.ngrid.spi.http.HttpRequest;
+import io.ngrid.spi.http.HttpResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -7,10 +9,6 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import javax.servlet.ServletOutputStream;
-import javax.servlet.WriteListener;
-import javax.servlet.http.HttpServletRequest;
-import javax.servlet.http.HttpServletResponse;
 
 /** One request to the servlet without a server. The process tests use real servers. */
 final class Exchange {
@@ -22,21 +20,21 @@ final class Exchange {
     Runnable beforeBody = () -> {};
 
     Exchange send(MetricsServlet servlet, String path) throws IOException {
-        HttpServletRequest request =
-                proxy(HttpServletRequest.class, (self, call, arguments) -> switch (call.getName()) {
+        HttpRequest request =
+                proxy(HttpRequest.class, (self, call, arguments) -> switch (call.getName()) {
                     case "getMethod" -> method;
                     case "getPathInfo" -> path;
                     case "getHeader" -> acceptEncoding;
                     default -> throw new UnsupportedOperationException(call.getName());
                 });
-        servlet.service(request, proxy(HttpServletResponse.class, (self, call, arguments) -> {
+        servlet.service(request, proxy(HttpResponse.class, (self, call, arguments) -> {
             switch (call.getName()) {
                 case "setStatus" -> status = (Integer) arguments[0];
                 case "setHeader" -> headers.put(arguments[0], arguments[1]);
                 case "setContentType" -> headers.put("Content-Type", arguments[0]);
                 case "getOutputStream" -> {
                     beforeBody.run();
-                    return new Body();
+                    return body;
                 }
                 default -> throw new UnsupportedOperationException(call.getName());
             }
@@ -51,22 +49,5 @@ final class Exchange {
 
     static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-    }
-
-    private final class Body extends ServletOutputStream {
-        @Override
-        public void write(int b) {
-            body.write(b);
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
-
-        @Override
-        public void setWriteListener(WriteListener listener) {
-            throw new UnsupportedOperationException();
-        }
     }
 }

@@ -1,13 +1,11 @@
 package io.ngrid.console.servlet;
 
-import java.util.Map;
-import javax.servlet.Servlet;
-import javax.servlet.http.HttpServlet;
-import javax.servlet.http.HttpServletRequest;
-import javax.servlet.http.HttpServletResponse;
+import io.ngrid.spi.http.HttpRequest;
+import io.ngrid.spi.http.HttpResponse;
+import io.ngrid.spi.http.Whiteboard;
+import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -16,17 +14,14 @@ import org.osgi.service.component.annotations.Deactivate;
 /** Redirects {@code /} to the console. Only the distribution enables this, because elsewhere the path is not NGrid's. */
 @Component(service = {})
 public final class RootRedirect {
-    private final @Nullable ServiceRegistration<Servlet> registration;
+    private final @Nullable ServiceRegistration<?> registration;
 
     /** Registers the servlet if {@code ngrid.console.root} is true. */
     @Activate
     public RootRedirect(BundleContext context) {
         // The empty pattern matches only the root.
         registration = Boolean.parseBoolean(context.getProperty("ngrid.console.root"))
-                ? context.registerService(
-                        Servlet.class,
-                        new Redirect(),
-                        FrameworkUtil.asDictionary(Map.of("osgi.http.whiteboard.servlet.pattern", "")))
+                ? Whiteboard.register(context, "ngrid-root", "", RootRedirect::redirect)
                 : null;
     }
 
@@ -37,14 +32,14 @@ public final class RootRedirect {
         }
     }
 
-    private static final class Redirect extends HttpServlet {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected void doGet(HttpServletRequest request, HttpServletResponse response) {
+    private static void redirect(HttpRequest request, HttpResponse response) {
+        if (request.getMethod().equals("GET") || request.getMethod().equals("HEAD")) {
             // A relative location keeps the scheme and the host name of a proxy.
-            response.setStatus(HttpServletResponse.SC_FOUND);
+            response.setStatus(HttpURLConnection.HTTP_MOVED_TEMP);
             response.setHeader("Location", "ngrid/");
+        } else {
+            response.setStatus(HttpURLConnection.HTTP_BAD_METHOD);
+            response.setHeader("Allow", "GET, HEAD");
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The only code that depends on the Servlet API, OSGi and Karaf. */
+/** The only code that depends on the HTTP server, OSGi and Karaf. */
 @NullMarked
 package io.ngrid.console.servlet;
 
