@@ -77,6 +77,7 @@
         <module>frameworks/quarkus</module>
         <module>frameworks/vertx</module>
         <module>camel</module>
+        <module>karaf45</module>
       </modules>
     </profile>
     <profile>
