@@ -210,11 +210,6 @@
       <artifactId>asm</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-tree</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
