@@ -11,7 +11,7 @@
   <description>A worker whose elements are retried and become dead letters</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The Maven repository that the build of NGrid produces. In a copy, set it with -Dngrid.repository. -->

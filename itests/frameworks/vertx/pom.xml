@@ -11,7 +11,7 @@
   <description>A class path with the library versions of Vert.x 4, for FrameworksIT</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
