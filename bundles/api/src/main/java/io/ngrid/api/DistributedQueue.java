@@ -295,7 +295,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      */
     default Optional<Delivery<E>> receive(Duration wait, Duration lease) throws InterruptedException {
         List<Delivery<E>> one = receive(1, wait, lease);
-        return one.isEmpty() ? Optional.empty() : Optional.of(one.get(0));
+        return one.isEmpty() ? Optional.empty() : Optional.of(one.getFirst());
     }
 
     /**

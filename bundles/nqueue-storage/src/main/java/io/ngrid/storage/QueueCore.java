@@ -141,9 +141,9 @@ final class QueueCore {
     private void recover(boolean fsyncMayHaveFailed) throws IOException {
         store.recover(fsyncMayHaveFailed);
         List<QueueSegment> segments = store.segments();
-        if (!segments.isEmpty() && segments.get(0).first() > cursor.head()) {
+        if (!segments.isEmpty() && segments.getFirst().first() > cursor.head()) {
             throw new CorruptionException(
-                    segments.get(0).path(),
+                    segments.getFirst().path(),
                     0,
                     "earlier segments are missing: the first unconsumed element is " + cursor.head());
         }
@@ -182,7 +182,7 @@ final class QueueCore {
         List<QueueSegment> all = store.segments();
         store.roll(all.isEmpty() ? cursor.head() : store.lastSequence() + 1);
         if (!all.isEmpty()) {
-            reclaimer.onSealed(all.get(all.size() - 1));
+            reclaimer.onSealed(all.getLast());
         }
     }
 
@@ -405,7 +405,7 @@ final class QueueCore {
             if (page.isEmpty()) {
                 break;
             }
-            from = page.get(page.size() - 1).sequence() + 1;
+            from = page.getLast().sequence() + 1;
             page.stream().filter(e -> !cursor.isConsumed(e.sequence())).forEach(found::add);
         }
         return found;
@@ -431,7 +431,7 @@ final class QueueCore {
         for (List<Element> page = page(from); !page.isEmpty(); ) {
             removed += page.size();
             removedBytes += page.stream().mapToLong(e -> e.body().length).sum();
-            page = page(page.get(page.size() - 1).sequence() + 1);
+            page = page(page.getLast().sequence() + 1);
         }
         List<QueueSegment> before = store.segments();
         store.truncate(from);
@@ -455,7 +455,7 @@ final class QueueCore {
     private void recountLast(List<QueueSegment> before) throws IOException {
         List<QueueSegment> segments = store.segments();
         if (!before.containsAll(segments)) {
-            reclaimer.recount(segments.get(segments.size() - 1));
+            reclaimer.recount(segments.getLast());
         }
     }
 

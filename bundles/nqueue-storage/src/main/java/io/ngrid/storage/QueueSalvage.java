@@ -38,7 +38,7 @@ final class QueueSalvage {
         List<Long> numbers = Segments.numbers(disk, QueueCore.SEGMENTS, QueueSegment.SUFFIX);
         boolean cursorLost = !readCursor();
         if (cursorLost && !numbers.isEmpty()) {
-            cursor.advance(numbers.get(0));
+            cursor.advance(numbers.getFirst());
         }
         isEndKnown &= cursor.head() == 1;
         for (long first : numbers) {
@@ -81,8 +81,8 @@ final class QueueSalvage {
     private void lose(long first, long last) {
         for (long from = cursor.nextUnconsumed(Math.max(first, covered + 1)); from <= last; ) {
             long to = Math.min(last, cursor.nextConsumed(from) - 1);
-            boolean adjoins = !lost.isEmpty() && lost.get(lost.size() - 1).last() == from - 1;
-            long start = adjoins ? lost.remove(lost.size() - 1).first() : from;
+            boolean adjoins = !lost.isEmpty() && lost.getLast().last() == from - 1;
+            long start = adjoins ? lost.removeLast().first() : from;
             lost.add(new SalvageReport.Range(start, to));
             from = cursor.nextUnconsumed(to + 1);
         }

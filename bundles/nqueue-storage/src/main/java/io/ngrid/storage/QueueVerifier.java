@@ -69,7 +69,7 @@ final class QueueVerifier {
         for (long number : numbers) {
             try {
                 QueueSegment segment = QueueSegment.open(files, QueueCore.SEGMENTS, number, 0, 0);
-                QueueSegment previous = opened.isEmpty() ? null : opened.get(opened.size() - 1);
+                QueueSegment previous = opened.isEmpty() ? null : opened.getLast();
                 if (previous != null && previous.isCompacted() && segment.base() < previous.end()) {
                     segment.close(); // superseded by the preceding copy; deleted on the next open
                 } else {
@@ -104,7 +104,7 @@ final class QueueVerifier {
         if (segment.loadIfComplete()) {
             return;
         }
-        boolean mayBeTorn = following.isEmpty() || following.get(0).isAfterUnsynced();
+        boolean mayBeTorn = following.isEmpty() || following.getFirst().isAfterUnsynced();
         if (!mayBeTorn) {
             throw new CorruptionException(segment.path(), tail.offset(), "invalid record");
         }

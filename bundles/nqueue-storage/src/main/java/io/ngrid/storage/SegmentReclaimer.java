@@ -80,8 +80,8 @@ final class SegmentReclaimer {
     boolean run(Cursor durable) throws IOException {
         try {
             store.compactor().deleteSuperseded();
-            while (store.segments().size() > 1 && store.segments().get(0).last() < durable.head()) {
-                store.delete(store.segments().get(0));
+            while (store.segments().size() > 1 && store.segments().getFirst().last() < durable.head()) {
+                store.delete(store.segments().getFirst());
             }
             deletionFailed = false;
         } catch (IOException e) { // harmless: the segments just keep their space

@@ -95,7 +95,7 @@ public final class VerifyDirectory {
         }
         print(COLUMNS, widths, out);
         rows.forEach(row -> print(row, widths, out));
-        boolean isBackup = report.files().get(0).file().equals(Manifest.NAME);
+        boolean isBackup = report.files().getFirst().file().equals(Manifest.NAME);
         if (report.corrupt() > 0) {
             out.println(
                     isBackup

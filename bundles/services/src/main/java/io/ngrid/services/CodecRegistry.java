@@ -64,7 +64,7 @@ final class CodecRegistry {
      */
     synchronized @Nullable Provider selected(String name) {
         List<Provider> best = best(name);
-        return best.size() == 1 ? best.get(0) : null;
+        return best.size() == 1 ? best.getFirst() : null;
     }
 
     private List<Provider> best(String name) {

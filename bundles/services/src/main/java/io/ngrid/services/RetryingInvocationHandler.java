@@ -302,7 +302,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
             return optional.map(value -> wrapDeliveries(value, node));
         } else if (result instanceof Delivery<?> delivery && !(delivery instanceof RebindingDelivery)) {
             return new RebindingDelivery<>(delivery, node, target, nodes);
-        } else if (result instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Delivery<?>) {
+        } else if (result instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Delivery<?>) {
             return list.stream().map(value -> wrapDeliveries(value, node)).toList();
         }
         return result;

@@ -44,7 +44,7 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
     public StorageHistory with(long epoch, long nonce, long onDisk) {
         List<VoteRecord> next = new ArrayList<>(votes.subList(Math.max(0, votes.size() + 1 - MAX_VOTES), votes.size()));
         if (!next.isEmpty()) {
-            VoteRecord last = next.remove(next.size() - 1);
+            VoteRecord last = next.removeLast();
             next.add(new VoteRecord(last.epoch(), last.nonce(), onDisk));
         }
         next.add(new VoteRecord(epoch, nonce, 0));
@@ -86,14 +86,14 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
         if (votes.isEmpty()) {
             return false;
         }
-        VoteRecord last = other.votes.get(other.votes.size() - 1);
+        VoteRecord last = other.votes.getLast();
         for (int i = 0; i < votes.size(); i++) {
             VoteRecord own = votes.get(i);
             if (own.epoch() == last.epoch() && own.nonce() == last.nonce()) {
                 return reachedIn(own.epoch()) >= other.acknowledged;
             }
         }
-        return votes.size() == MAX_VOTES && last.epoch() < votes.get(0).epoch(); // too old to be in this history
+        return votes.size() == MAX_VOTES && last.epoch() < votes.getFirst().epoch(); // too old to be in this history
     }
 
     /**
@@ -128,6 +128,6 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
      * @return the epoch, or 0 if there is no vote
      */
     public long epoch() {
-        return votes.isEmpty() ? 0 : votes.get(votes.size() - 1).epoch();
+        return votes.isEmpty() ? 0 : votes.getLast().epoch();
     }
 }

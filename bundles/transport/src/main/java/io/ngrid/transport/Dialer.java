@@ -130,7 +130,7 @@ final class Dialer {
     /** Chooses the address for an attempt. Those of the preferred IP version take turns, because they may belong to different nodes. */
     InetSocketAddress choose(List<InetAddress> addresses) {
         candidates = addresses.stream()
-                .filter(addresses.get(0).getClass()::isInstance)
+                .filter(addresses.getFirst().getClass()::isInstance)
                 .distinct()
                 .toList();
         if (!plaintextNext) {

@@ -329,7 +329,7 @@ final class NettyTransport implements Transport {
             if (failure == null) {
                 connect(
                         run,
-                        new InetSocketAddress(addresses.get(0), port),
+                        new InetSocketAddress(addresses.getFirst(), port),
                         new PipelineInitializer(null, peer),
                         failed);
             } else {

@@ -38,7 +38,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
      */
     record PeerCertificates(List<X509Certificate> chain) {
         X509Certificate certificate() {
-            return chain.get(0);
+            return chain.getFirst();
         }
     }
 

@@ -53,7 +53,7 @@ record Acknowledgements<E>(DeliverySettler settler, Redeliveries<E> redeliveries
     /** Like {@link #start}, for elements without added parts. */
     Runnable startPlain(List<HeldDelivery<E>> plain, boolean withNext) {
         if (plain.size() <= 1) {
-            return plain.isEmpty() ? DONE : startOne(plain.get(0), withNext, false);
+            return plain.isEmpty() ? DONE : startOne(plain.getFirst(), withNext, false);
         }
         PendingAck together = startTogether(plain, withNext);
         if (together == null) {
@@ -70,7 +70,7 @@ record Acknowledgements<E>(DeliverySettler settler, Redeliveries<E> redeliveries
 
     /** One action costs each node less than one per element. */
     private @Nullable PendingAck startTogether(List<HeldDelivery<E>> plain, boolean withNext) {
-        if (!(plain.get(0).delivery() instanceof WorkerDelivery first)) {
+        if (!(plain.getFirst().delivery() instanceof WorkerDelivery first)) {
             return null;
         }
         List<AtomicPart> others = new ArrayList<>(plain.size() - 1);

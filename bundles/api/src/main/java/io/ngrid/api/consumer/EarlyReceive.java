@@ -71,7 +71,7 @@ final class EarlyReceive<E> {
 
     private AtomicResult awaitWithReceive(PendingAck started) {
         Receiver.OpenBatch<E> received = receiver.receiveReady(thread);
-        HeldDelivery<E> held = received == null ? null : received.elements().get(0);
+        HeldDelivery<E> held = received == null ? null : received.elements().getFirst();
         try {
             return started.await();
         } finally {

@@ -48,7 +48,7 @@ public final class FailureReason {
      */
     public static FailureReason of(Throwable thrown) {
         List<Throwable> chain = chain(thrown);
-        Throwable root = chain.get(chain.size() - 1);
+        Throwable root = chain.getLast();
         String message = message(root);
         String firstLine = message.lines().findFirst().orElse("");
         String outer = "";
@@ -225,9 +225,9 @@ public final class FailureReason {
 
     private static Throwable printable(List<Throwable> chain) {
         try {
-            return Printable.trace(chain.get(0));
+            return Printable.trace(chain.getFirst());
         } catch (Throwable e) {
-            Throwable copy = copy(chain.get(chain.size() - 1), null);
+            Throwable copy = copy(chain.getLast(), null);
             for (int i = chain.size() - 2; i >= 0; i--) {
                 copy = copy(chain.get(i), copy);
             }

@@ -62,7 +62,7 @@ final class GuardedTraceHook implements TraceHook {
 
     /** Also guards the getters, because an application can wrap its queues and deliveries. */
     Span process(DistributedQueue<?> queue, List<? extends Delivery<?>> deliveries) {
-        Delivery<?> first = deliveries.get(0);
+        Delivery<?> first = deliveries.getFirst();
         return get(
                 () -> deliveries.size() == 1
                         ? process(queue.name(), first.sequence(), first.attempt(), first.headers())

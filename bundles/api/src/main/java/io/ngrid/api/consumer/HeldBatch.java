@@ -29,12 +29,12 @@ record HeldBatch<E>(List<HeldDelivery<E>> elements) {
     }
 
     HeldDelivery<E> last() {
-        return elements.get(elements.size() - 1);
+        return elements.getLast();
     }
 
     /** Identifies the call in the log. */
     @Override
     public String toString() {
-        return elements.get(0) + (elements.size() == 1 ? "" : " batch_size=" + elements.size());
+        return elements.getFirst() + (elements.size() == 1 ? "" : " batch_size=" + elements.size());
     }
 }

@@ -150,7 +150,7 @@ record Receiver<E>(
                 mayGrow(thread, open);
                 sliceNanos = Math.min(2 * sliceNanos, MAX_SLICE_NANOS)) {
             boolean waits =
-                    !(batch.get(batch.size() - 1).delivery() instanceof WorkerDelivery own && own.delaysOthers());
+                    !(batch.getLast().delivery() instanceof WorkerDelivery own && own.delaysOthers());
             long remainingNanos =
                     waits ? Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos())) : 0;
             if (remainingNanos == 0 && !mayLackReadyElements) {
@@ -172,8 +172,8 @@ record Receiver<E>(
 
     private boolean mayGrow(ConsumerThread thread, OpenBatch<E> open) {
         return open.elements().size() < order.limit(batches.max())
-                && !isDeliveredAlone(open.elements().get(0))
-                && WorkerDelivery.standingOf(open.elements().get(0).delivery()) == Standing.HELD
+                && !isDeliveredAlone(open.elements().getFirst())
+                && WorkerDelivery.standingOf(open.elements().getFirst().delivery()) == Standing.HELD
                 && buffer.isAccepting()
                 && !leases.hasUnconfirmedReleases()
                 && bytes(thread, open) < BatchLimits.MAX_BYTES;
@@ -185,9 +185,9 @@ record Receiver<E>(
                 .flatMap(held -> held.delivery().orderingKey().stream())
                 .collect(Collectors.toSet());
         return !order.isStrict()
-                && !isDeliveredAlone(more.get(0))
+                && !isDeliveredAlone(more.getFirst())
                 && (keys.isEmpty()
-                        || (more.get(0).delivery() instanceof WorkerDelivery own && own.hasConcurrentKey())
+                        || (more.getFirst().delivery() instanceof WorkerDelivery own && own.hasConcurrentKey())
                         || batch.stream()
                                 .flatMap(held -> held.delivery().orderingKey().stream())
                                 .noneMatch(keys::contains));
@@ -274,7 +274,7 @@ record Receiver<E>(
                     delivery.reportHolder("", false);
                 }
             }
-            if (!received.isEmpty() && received.get(0) instanceof WorkerDelivery own) {
+            if (!received.isEmpty() && received.getFirst() instanceof WorkerDelivery own) {
                 buffer.setQueueLimit(own.queueLimit());
             }
             int usable = aborted ? 0 : order.usable(held.size(), wanted);
@@ -290,7 +290,7 @@ record Receiver<E>(
 
     /** The time for which a receive has waited for an element is not part of the lease, and must not cause a renewal. */
     private long sentAt(List<Delivery<E>> received, long asked) {
-        if (received.isEmpty() || !(received.get(0) instanceof WorkerDelivery own)) {
+        if (received.isEmpty() || !(received.getFirst() instanceof WorkerDelivery own)) {
             return asked;
         }
         long now = System.nanoTime();

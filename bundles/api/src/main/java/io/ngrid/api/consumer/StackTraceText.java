@@ -84,7 +84,7 @@ public final class StackTraceText {
         List<Section> sections = new ArrayList<>();
         int room = MAX_BYTES - NOTE_BYTES;
         List<StackTraceElement> enclosing = List.of();
-        FrameOrder order = new FrameOrder(aboveWorker(links.get(0).stack));
+        FrameOrder order = new FrameOrder(aboveWorker(links.getFirst().stack));
         for (Link link : links) {
             boolean isRoot = sections.size() == links.size() - 1;
             String heading = fit(
@@ -96,7 +96,7 @@ public final class StackTraceText {
             enclosing = frames;
         }
         // The exceptions take turns at the remaining room. The root cause comes first, and has two turns.
-        Section root = sections.get(sections.size() - 1);
+        Section root = sections.getLast();
         for (int before = Integer.MAX_VALUE; room < before; ) {
             before = room;
             room -= root.showNext(room);

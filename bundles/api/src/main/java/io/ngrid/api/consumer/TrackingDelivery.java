@@ -67,14 +67,14 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** Calls a listener. Only a {@link BatchListener} can be passed several deliveries. */
     static <E> void pass(List<TrackingDelivery<E>> deliveries, QueueListener<E> listener) throws Exception {
-        ListenerTransactions transactions = deliveries.get(0).transactions;
+        ListenerTransactions transactions = deliveries.getFirst().transactions;
         ListenerTransactions.setCurrent(transactions);
         try {
             if (listener instanceof BatchListener<E> batches) {
                 batches.onBatch(List.copyOf(deliveries));
             } else {
-                CURRENT.set(deliveries.get(0));
-                listener.onDelivery(deliveries.get(0));
+                CURRENT.set(deliveries.getFirst());
+                listener.onDelivery(deliveries.getFirst());
             }
         } finally {
             CURRENT.set(null); // keeps the thread's map entry, which every element needs

@@ -79,7 +79,7 @@ record Worker<E>(
                 return takeEarly(early);
             }
             boolean receive = receivesNext(batch, start);
-            if (!receive && mayCollect(batch, finished.get(0)) && acknowledger.collect(batch.last())) {
+            if (!receive && mayCollect(batch, finished.getFirst()) && acknowledger.collect(batch.last())) {
                 owned = List.of();
                 return null;
             }
@@ -181,7 +181,7 @@ record Worker<E>(
                     "queue={} {} released={}: the lease ended before the element could start; if the node was"
                             + " neither paused nor disconnected, raise the lease or lower the prefetch",
                     receiver.queue().name(),
-                    rest.get(0),
+                    rest.getFirst(),
                     released);
         }
     }
@@ -241,8 +241,8 @@ record Worker<E>(
                 started.removeIf(tracking -> !redeliveries.returnUnlessDone(tracking, outcome.failureOf(tracking)));
                 return started;
             }
-            case TIMEOUT -> redeliveries.timedOut(started.get(0), thread);
-            case CLOSE -> redeliveries.interruptedByClose(started.get(0));
+            case TIMEOUT -> redeliveries.timedOut(started.getFirst(), thread);
+            case CLOSE -> redeliveries.interruptedByClose(started.getFirst());
         }
         return List.of();
     }

@@ -130,7 +130,7 @@ final class Level1Kryo extends Kryo {
      */
     void forgetLayoutsSince(int mark) {
         while (declaredLayouts.size() > mark) {
-            declaredLayouts.remove(declaredLayouts.size() - 1).forgetLayout();
+            declaredLayouts.removeLast().forgetLayout();
         }
     }
 }

@@ -58,7 +58,7 @@ final class RoundTripCheck {
         Object reference = javaCopy(original, codec);
         if (reference == null) {
             if (!equal && !changed.isEmpty()) {
-                throw fieldLost(changed.get(0));
+                throw fieldLost(changed.getFirst());
             }
             return;
         }
@@ -88,7 +88,7 @@ final class RoundTripCheck {
             Object original, Object decoded, Object reference, List<StoredField> changed, UnaryOperator<Object> codec) {
         Object actual = javaCopy(decoded, codec);
         if (actual == null) {
-            throw fieldLost(changed.get(0));
+            throw fieldLost(changed.getFirst());
         }
         for (StoredField field : changed) {
             if (!same(field.get(reference), field.get(actual))) {

@@ -117,7 +117,7 @@ final class Relay {
         long now = System.currentTimeMillis();
         Handover.Result result = handover.send(Selection.dueRetry(now, now + 2 * MAX_RETRY_MILLIS));
         if (result instanceof Handover.Refused refused) {
-            if (!markRefused(refused.suspects().get(0), refused.reason())) {
+            if (!markRefused(refused.suspects().getFirst(), refused.reason())) {
                 retriesMayBeDue = false; // the next one would be the locked row again
                 retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
             }
@@ -139,7 +139,7 @@ final class Relay {
                     .forEach((destination, rows) -> lane(destination, now).shrink(rows.size(), now));
             return;
         }
-        Row row = refused.suspects().get(0);
+        Row row = refused.suspects().getFirst();
         boolean isTooLarge = refused.cause() == Handover.Cause.CAPACITY && mayNeverFit(row);
         String reason =
                 isTooLarge ? "its " + row.content().length + " bytes do not fit into capacity.bytes" : refused.reason();

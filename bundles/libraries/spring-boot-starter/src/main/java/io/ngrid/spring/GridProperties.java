@@ -113,7 +113,7 @@ final class GridProperties {
                         + targets.stream().map(Target::name).toList()
                         + "; set it in a file, or in SPRING_APPLICATION_JSON");
             } else {
-                Target target = targets.get(0);
+                Target target = targets.getFirst();
                 String other = lists.computeIfAbsent(target, first -> new LinkedHashMap<>())
                         .putIfAbsent(target.name() + property.index(), property.value());
                 String first = origins.putIfAbsent(target, property.origin());
@@ -179,7 +179,7 @@ final class GridProperties {
     }
 
     Section node() {
-        return sections.get(0);
+        return sections.getFirst();
     }
 
     List<Section> sections(Group group) {

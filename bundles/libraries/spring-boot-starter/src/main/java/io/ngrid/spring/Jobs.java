@@ -198,6 +198,6 @@ final class Jobs {
             throw new ConfigurationException(section + " must name exactly one bean of the type " + type.getName()
                     + "; the application has " + (names.isEmpty() ? "none" : String.join(", ", names)));
         }
-        return context.getBean(matches.get(0), type);
+        return context.getBean(matches.getFirst(), type);
     }
 }

@@ -78,7 +78,7 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
                                 && Group.relaxed(each.section().label()).equals(Group.relaxed(name)))
                 .map(spelling -> possible.stream().filter(spelling).toList())
                 .filter(matches -> matches.size() == 1)
-                .<Declaration<?>>map(matches -> matches.get(0))
+                .<Declaration<?>>map(matches -> matches.getFirst())
                 .findFirst();
     }
 

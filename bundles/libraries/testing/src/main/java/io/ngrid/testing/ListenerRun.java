@@ -98,7 +98,7 @@ final class ListenerRun<E> {
             call.onBatch(batch);
         } catch (Exception | Error e) {
             lastException = e;
-            failingSchedule = batch.get(0).headers().getOrDefault(Schedule.NAME_HEADER, failingSchedule);
+            failingSchedule = batch.getFirst().headers().getOrDefault(Schedule.NAME_HEADER, failingSchedule);
             // The worker would treat a failed assertion as a failed attempt, and the test would pass.
             failure.compareAndSet(null, assertionIn(e));
             throw e;

@@ -108,7 +108,7 @@ final class PaxProvider extends BundleTracker<Runnable> {
             default ->
                 throw new JMSRuntimeException(
                         "NGrid has no XA. In the etc/org.ops4j.connectionfactory-*.cfg with type = "
-                                + types.get(0)
+                                + types.getFirst()
                                 + ", remove xa and connectionFactoryType. Use a transacted session, and commit it"
                                 + " after the database.");
         };
@@ -125,7 +125,7 @@ final class PaxProvider extends BundleTracker<Runnable> {
             LOG.warn(
                     "A file etc/org.ops4j.connectionfactory-*.cfg with type = {} connects to this node, and these keys"
                             + " are ignored: {}. Remove them, and set options in the file of NGrid's factory {}.",
-                    types.get(0),
+                    types.getFirst(),
                     Printable.message(String.join(", ", keys.keySet())),
                     settings.name());
         }

@@ -140,7 +140,7 @@ public final class BackupWriter {
         CheckpointFile written;
         Map<Long, List<Long>> gaps;
         try {
-            written = CheckpointFile.open(disk, snapshot.parts().get(0).name());
+            written = CheckpointFile.open(disk, snapshot.parts().getFirst().name());
             gaps = PinnedSnapshot.verify(
                     disk, written, "queues", file -> request.progress().copied(copied, snapshot.length()));
         } catch (CorruptionException e) {

@@ -109,7 +109,7 @@ public record Manifest(
 
     static Manifest parse(String path, String text) {
         List<String> lines = text.lines().toList();
-        String first = lines.isEmpty() ? "" : lines.get(0);
+        String first = lines.isEmpty() ? "" : lines.getFirst();
         if (!first.matches(HEADER_PREFIX + "[1-9][0-9]{0,5}")) {
             throw new CorruptionException(path, 0, "the manifest header is missing or invalid");
         }

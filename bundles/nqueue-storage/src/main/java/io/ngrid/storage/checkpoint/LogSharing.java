@@ -54,7 +54,7 @@ public final class LogSharing {
         private long bytes;
 
         long first() {
-            return batches.get(0).first();
+            return batches.getFirst().first();
         }
 
         /** The size of the bodies' records. */

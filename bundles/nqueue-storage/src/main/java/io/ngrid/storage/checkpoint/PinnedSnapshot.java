@@ -98,7 +98,7 @@ public final class PinnedSnapshot implements Snapshot {
 
     @Override
     public long checkpointLength() {
-        return lengths.get(0);
+        return lengths.getFirst();
     }
 
     @Override
@@ -138,7 +138,7 @@ public final class PinnedSnapshot implements Snapshot {
     @Override
     public void verify(Consumer<String> onFile) {
         try {
-            onFile.accept(paths.get(0));
+            onFile.accept(paths.getFirst());
             UnfinishedException damage = null;
             for (Map.Entry<Long, List<ListedSegment>> queue : verifyCheckpoint().entrySet()) {
                 for (ListedSegment segment : queue.getValue()) {
@@ -156,15 +156,15 @@ public final class PinnedSnapshot implements Snapshot {
                 throw damage;
             }
         } catch (IOException e) {
-            throw StorageFailures.of(disk, "verify " + paths.get(0) + " and its segments", e);
+            throw StorageFailures.of(disk, "verify " + paths.getFirst() + " and its segments", e);
         }
     }
 
     private Map<Long, List<ListedSegment>> verifyCheckpoint() {
         try {
-            return CheckpointFile.open(disk, paths.get(0)).queues();
+            return CheckpointFile.open(disk, paths.getFirst()).queues();
         } catch (IOException | CorruptionException e) {
-            throw repairs.checkpointUnreadable(paths.get(0), e);
+            throw repairs.checkpointUnreadable(paths.getFirst(), e);
         }
     }
 

@@ -129,7 +129,7 @@ public final class SegmentRepairs implements Repairs {
     /** Finds a deleted or replaced segment before a checkpoint appends to it, because its fsync would fail the node [D1]. */
     void checkPresent(long queue, CheckpointedStore store) throws IOException {
         List<QueueSegment> segments = store.segments();
-        QueueSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
+        QueueSegment last = segments.isEmpty() ? null : segments.getLast();
         if (last != null && last.damage() == null && !last.isPresent(disk)) {
             report(queue, store, last, last.path() + " was deleted, moved or replaced");
         }

@@ -101,7 +101,7 @@ final class SpaceReclaimer {
     }
 
     private static long queueLength(List<Owned> suspects) {
-        return suspects.get(0).store.segments().stream()
+        return suspects.getFirst().store.segments().stream()
                 .mapToLong(QueueSegment::length)
                 .sum();
     }

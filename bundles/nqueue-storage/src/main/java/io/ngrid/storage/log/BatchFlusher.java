@@ -161,7 +161,7 @@ final class BatchFlusher {
         List<PendingEntry> written = pending.subList(0, count);
         List<PendingEntry> left = pending.subList(count, pending.size());
         processedTicket = ticket;
-        durableTicket = left.isEmpty() ? ticket : left.get(0).ticket - 1;
+        durableTicket = left.isEmpty() ? ticket : left.getFirst().ticket - 1;
         endPosition = writer.position();
         if (firstKept > 0) {
             synchronized (truncationLock) {

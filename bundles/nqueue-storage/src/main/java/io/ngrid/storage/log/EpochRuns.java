@@ -14,7 +14,7 @@ public final class EpochRuns {
     }
 
     void add(long index, long epoch) {
-        Run last = runs.get(runs.size() - 1);
+        Run last = runs.getLast();
         if (epoch < last.epoch || index < last.from) {
             throw new IllegalStateException(epoch + ":" + index + " cannot follow " + last.epoch + ":" + last.from);
         }
@@ -38,8 +38,8 @@ public final class EpochRuns {
     }
 
     void truncate(long fromIndex) {
-        while (runs.size() > 1 && runs.get(runs.size() - 1).from >= fromIndex) {
-            runs.remove(runs.size() - 1);
+        while (runs.size() > 1 && runs.getLast().from >= fromIndex) {
+            runs.removeLast();
         }
     }
 

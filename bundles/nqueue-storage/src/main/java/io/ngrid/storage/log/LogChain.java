@@ -130,7 +130,7 @@ public final class LogChain {
             }
             return;
         }
-        LogSegment before = files.get(files.size() - 1);
+        LogSegment before = files.getLast();
         if (header != null
                 && header.number() == number
                 && header.seed() == before.header.seed()
@@ -154,7 +154,7 @@ public final class LogChain {
 
     /** Returns the index of the first entry, or of the next one if the log is empty. */
     public long firstIndex() {
-        return segments.get(0).firstIndex;
+        return segments.getFirst().firstIndex;
     }
 
     /** Returns the number of entries in a segment. */
@@ -164,7 +164,7 @@ public final class LogChain {
 
     /** Returns the used length of a segment, including its header. */
     public long length(LogSegment segment) {
-        return segment == segments.get(segments.size() - 1) ? offset : segment.header.size();
+        return segment == segments.getLast() ? offset : segment.header.size();
     }
 
     /** Returns the segments after the end of the log. */
@@ -196,7 +196,7 @@ public final class LogChain {
                 return;
             }
             // The log was synced up to the checkpoint, so this is no torn tail, even if no record proves that.
-            String end = segments.get(segments.size() - 1).path;
+            String end = segments.getLast().path;
             if (!restartAt(disk, checkpoint, new CorruptionException(end, offset, "invalid record"))) {
                 return;
             }
@@ -245,7 +245,7 @@ public final class LogChain {
         isClean = true;
         trailingSegmentsClean = true;
         openFrom(disk, start.header().number());
-        files.get(0).firstIndex = checkpoint.index() + 1;
+        files.getFirst().firstIndex = checkpoint.index() + 1;
         return true;
     }
 
@@ -258,9 +258,9 @@ public final class LogChain {
 
     private void verifyUpTo(long position) throws IOException {
         scan();
-        LogSegment end = segments.get(segments.size() - 1);
+        LogSegment end = segments.getLast();
         if ((rolled ? end.end() : end.header.base() + offset) < position) {
-            LogSegment bad = rolled ? trailingSegments().get(0) : end;
+            LogSegment bad = rolled ? trailingSegments().getFirst() : end;
             throw new CorruptionException(
                     bad.path,
                     rolled ? LogSegment.FIRST_RECORD : offset,
@@ -339,9 +339,9 @@ public final class LogChain {
     }
 
     private void checkTail() throws IOException {
-        LogSegment end = segments.get(segments.size() - 1);
+        LogSegment end = segments.getLast();
         LogSegment next =
-                trailingSegments().isEmpty() ? null : trailingSegments().get(0);
+                trailingSegments().isEmpty() ? null : trailingSegments().getFirst();
         String badFile = rolled && next != null ? next.path : end.path;
         long badOffset = rolled && next != null ? LogSegment.FIRST_RECORD : offset;
         long badPosition = rolled ? end.end() : end.header.base() + offset;

@@ -329,8 +329,8 @@ public final class LogFiles {
     }
 
     private LogSegment begin(SegmentHeader header) throws IOException {
-        if (!recycled.isEmpty() && recycled.get(0).header.size() == header.size()) {
-            LogSegment old = recycled.get(0);
+        if (!recycled.isEmpty() && recycled.getFirst().header.size() == header.size()) {
+            LogSegment old = recycled.getFirst();
             recycled = List.copyOf(recycled.subList(1, recycled.size()));
             unfinished = new LogSegment(old.path, old.file, header);
             filled = header.size();

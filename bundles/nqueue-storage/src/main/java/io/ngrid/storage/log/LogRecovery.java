@@ -65,7 +65,7 @@ public final class LogRecovery {
     private void repairTail() throws IOException {
         List<LogSegment> trailing = chain.trailingSegments();
         if (chain.isClean && chain.trailingSegmentsClean && trailing.size() == 1) {
-            spare = trailing.get(0);
+            spare = trailing.getFirst();
         } else {
             for (int i = trailing.size() - 1; i >= 0; i--) { // newest first, so that a crash leaves no gap
                 trailing.get(i).file.close();
@@ -74,7 +74,7 @@ public final class LogRecovery {
             }
         }
         if (!chain.isClean) {
-            LogSegment end = chain.segments.get(chain.segments.size() - 1);
+            LogSegment end = chain.segments.getLast();
             LOG.info("event=torn_tail_cut file={} offset={} lastIndex={}", end.path, chain.offset, chain.lastIndex);
             LogFiles.truncate(end, chain.offset);
         }
@@ -84,7 +84,7 @@ public final class LogRecovery {
     /** Rewrites and syncs everything after the last position that is proven to be on disk. */
     private void rewriteUnproven() throws IOException {
         List<LogSegment> segments = chain.segments;
-        long end = segments.get(segments.size() - 1).header.base() + chain.offset;
+        long end = segments.getLast().header.base() + chain.offset;
         for (LogSegment segment : segments) {
             long to = Math.min(segment.end(), end) - segment.header.base();
             Segments.rewrite(segment.file, Math.max(0, chain.flushed - segment.header.base()), to);

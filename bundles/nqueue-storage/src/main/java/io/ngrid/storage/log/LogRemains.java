@@ -96,7 +96,7 @@ public final class LogRemains {
      * scanned log, or null.
      */
     public static @Nullable CorruptionException possibleTruncation(LogChain chain) throws IOException {
-        LogSegment last = chain.segments.get(chain.segments.size() - 1);
+        LogSegment last = chain.segments.getLast();
         long size = last.file.size();
         boolean endsEarly = chain.rolled
                 ? chain.trailingSegments().isEmpty()

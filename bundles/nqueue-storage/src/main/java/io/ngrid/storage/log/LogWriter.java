@@ -34,7 +34,7 @@ final class LogWriter {
         this.load = load;
         this.syncEveryFlush = durability == Durability.FSYNC;
         this.segments = List.copyOf(chain.segments);
-        this.current = segments.get(segments.size() - 1);
+        this.current = segments.getLast();
         this.lastIndex = chain.lastIndex;
         this.lastEpoch = chain.lastEpoch;
         this.flushed = chain.flushed;
@@ -147,7 +147,7 @@ final class LogWriter {
             files.delete(current);
             List<LogSegment> remaining = segments.subList(0, segments.size() - 1);
             segments = List.copyOf(remaining);
-            current = segments.get(segments.size() - 1);
+            current = segments.getLast();
         }
         RecordReader reader = segment.reader(WINDOW);
         long at = segment.offsets.floor(fromIndex, LogSegment.FIRST_RECORD);

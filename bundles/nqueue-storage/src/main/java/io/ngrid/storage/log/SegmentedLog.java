@@ -65,7 +65,7 @@ public final class SegmentedLog implements ChangeLog {
         this.checkpointIndex = checkpoint;
         this.runs = found.runs;
         this.cache = new TailCache(cacheBytes, found.lastIndex + 1);
-        this.firstIndex = found.segments.get(0).firstIndex;
+        this.firstIndex = found.segments.getFirst().firstIndex;
         this.last = new LogPosition(found.lastEpoch, found.lastIndex);
         this.flushedIndex = found.lastIndex;
         this.flusher = new BatchFlusher(disk.root(), files, writer, releaseReserve);
@@ -97,7 +97,7 @@ public final class SegmentedLog implements ChangeLog {
             throws IOException {
         LogRecovery recovery = LogRecovery.run(disk, directory, verified);
         LogChain found = recovery.chain;
-        long seed = found.segments.get(0).header.seed();
+        long seed = found.segments.getFirst().header.seed();
         LogFiles files =
                 new LogFiles(disk, directory, seed, segmentBytes, found.segments, recovery.spare, recovery.temporaries);
         try {
@@ -321,7 +321,7 @@ public final class SegmentedLog implements ChangeLog {
 
     /** The number of the oldest segment file. */
     public long firstSegment() {
-        return writer.segments().get(0).header.number();
+        return writer.segments().getFirst().header.number();
     }
 
     @Override

@@ -266,7 +266,7 @@ public final class DirectoryCheck {
         if (!seen.contains(path)) {
             add(path, "elements", 0, 0, Verdict.UNREAD, "needs " + link);
         }
-        boolean intact = results.get(results.size() - 1).verdict() == Verdict.OK;
+        boolean intact = results.getLast().verdict() == Verdict.OK;
         check(link, SHARED_BODIES, () -> {
             if (!seen.contains(link) && disk.exists(link)) {
                 add(
@@ -296,7 +296,7 @@ public final class DirectoryCheck {
                 listed.length(),
                 Verdict.CORRUPT,
                 "no intact copy was found of " + content.gaps().size() + " of its elements, the first of which is "
-                        + content.gaps().get(0));
+                        + content.gaps().getFirst());
     }
 
     private void log(SegmentedLog log) throws IOException {
@@ -334,10 +334,10 @@ public final class DirectoryCheck {
         reportSkippedFiles(chain);
         for (LogSegment segment : chain.segments) {
             List<String> notes = new ArrayList<>();
-            if (segment == chain.segments.get(0) && !chain.skippedDamage.isEmpty()) {
+            if (segment == chain.segments.getFirst() && !chain.skippedDamage.isEmpty()) {
                 notes.add("harmless damage before the checkpoint, so check the disk: " + chain.skippedDamage);
             }
-            boolean torn = segment == chain.segments.get(chain.segments.size() - 1) && !chain.isClean;
+            boolean torn = segment == chain.segments.getLast() && !chain.isClean;
             if (torn) {
                 notes.add("from offset " + chain.offset + ", to be truncated at the next start; entries up to "
                         + chain.lastIndex + " are intact");

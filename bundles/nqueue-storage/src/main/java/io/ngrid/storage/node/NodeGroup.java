@@ -314,7 +314,7 @@ public final class NodeGroup implements Group {
     @Override
     public @Nullable FileCheck metadataDamage() {
         List<FileCheck> damaged = bodies.repairs().metadata().files();
-        return damaged.isEmpty() ? null : damaged.get(damaged.size() - 1);
+        return damaged.isEmpty() ? null : damaged.getLast();
     }
 
     private StorageReport verify(boolean withQueues, Consumer<String> onFile) {

@@ -54,7 +54,7 @@ public final class SavedFiles implements SavedState {
         SavedFiles files = salvage(disk, onFile);
         if (!files.damage().isEmpty()) {
             files.close();
-            throw files.damage().get(0).cause();
+            throw files.damage().getFirst().cause();
         }
         return files;
     }
@@ -89,7 +89,7 @@ public final class SavedFiles implements SavedState {
     public Identity identity() {
         Identity identity = layout.identity;
         if (identity == null) {
-            throw layout.damage.get(0).cause(); // it is the first file that is read
+            throw layout.damage.getFirst().cause(); // it is the first file that is read
         }
         return identity;
     }

@@ -147,7 +147,7 @@ final class SavedLayout {
                 }
             }
         }
-        return latestFirst.get(0);
+        return latestFirst.getFirst();
     }
 
     private void open(String path) throws IOException {
@@ -168,7 +168,7 @@ final class SavedLayout {
         damage.removeAll(earlier);
         CorruptionException cause = earlier.isEmpty()
                 ? new CorruptionException(file, 0, "the file is missing")
-                : earlier.get(earlier.size() - 1).cause();
+                : earlier.getLast().cause();
         String detail =
                 cause.detail() + "; without the checkpoint, the maps and the names and states of the queues are lost";
         damage.add(new Damage(new CorruptionException(file, cause.offset(), detail), Scope.STATE));

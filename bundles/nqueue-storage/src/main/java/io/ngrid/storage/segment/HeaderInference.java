@@ -33,7 +33,7 @@ final class HeaderInference {
             Disk disk, String path, SegmentBytes bytes, SegmentShape shape, long owner, long first) throws IOException {
         List<StoredRecord> records = ownRecords(bytes, shape, first);
         Long seed = records.isEmpty() ? null : seed(bytes, records, storedSeeds(disk, path));
-        return seed == null ? null : new SegmentHeader(owner, seed, first, baseOf(records.get(0), shape), 0);
+        return seed == null ? null : new SegmentHeader(owner, seed, first, baseOf(records.getFirst(), shape), 0);
     }
 
     private static long baseOf(StoredRecord record, SegmentShape shape) {
@@ -67,17 +67,17 @@ final class HeaderInference {
         // first record, and it extends at least as far as any group inside its elements.
         return byBase.values().stream()
                 .max(Comparator.<List<StoredRecord>, Boolean>comparing(group -> group.size() > 1)
-                        .thenComparing(group -> group.get(0).header().at() == shape.start())
-                        .thenComparingLong(group -> group.get(group.size() - 1).end()))
+                        .thenComparing(group -> group.getFirst().header().at() == shape.start())
+                        .thenComparingLong(group -> group.getLast().end()))
                 .filter(best -> byBase.values().stream().noneMatch(other -> encloses(other, best, shape)))
                 .orElse(List.of());
     }
 
     /** Whether a group lies inside a record whose successor is missing, or before a last record that has another base. */
     private static boolean encloses(List<StoredRecord> other, List<StoredRecord> group, SegmentShape shape) {
-        StoredRecord outer = other.get(other.size() - 1);
-        StoredRecord last = group.get(group.size() - 1);
-        long start = group.get(0).header().at();
+        StoredRecord outer = other.getLast();
+        StoredRecord last = group.getLast();
+        long start = group.getFirst().header().at();
         if (outer.header().at() < start) {
             return outer.end() >= last.end() && outer.end() <= shape.writtenEnd();
         }

@@ -54,7 +54,7 @@ public final class ListedElements {
             BodySink sink)
             throws IOException {
         ListedElements elements = new ListedElements(disk, directory, owner, ranges, sink);
-        elements.loseBefore(segments.isEmpty() ? END : segments.get(0).first(), directory, false);
+        elements.loseBefore(segments.isEmpty() ? END : segments.getFirst().first(), directory, false);
         for (int i = 0; i < segments.size(); i++) {
             long end = i + 1 < segments.size() ? segments.get(i + 1).first() : END;
             if (elements.next < end) {

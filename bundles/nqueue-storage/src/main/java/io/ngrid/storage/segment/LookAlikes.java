@@ -57,7 +57,7 @@ final class LookAlikes {
     /** A real chain ends at a damaged record, which needs room. */
     private void removeAbutting() {
         for (int i = chains.size() - 2; i >= 0; i--) {
-            if (chains.get(i + 1).records.get(0).header().at() - chains.get(i).end < Records.HEADER) {
+            if (chains.get(i + 1).records.getFirst().header().at() - chains.get(i).end < Records.HEADER) {
                 chains.remove(i);
             }
         }
@@ -90,13 +90,13 @@ final class LookAlikes {
         if (one.start >= other.start) {
             return one.start > other.start && conflict(other, one);
         }
-        long before = other.records.get(0).header().sequenceBefore();
+        long before = other.records.getFirst().header().sequenceBefore();
         return one.footer != null || before - minimumBetween(one, other) < one.lastSequence;
     }
 
     /** The damage may have hit nothing but seals, which only a standalone queue writes. */
     private int minimumBetween(RecordChain earlier, RecordChain later) {
-        long distance = later.records.get(0).header().at() - earlier.end;
+        long distance = later.records.getFirst().header().at() - earlier.end;
         return distance == 0 || (segment.owner() == 0 && distance % Records.HEADER == 0) ? 0 : 1;
     }
 

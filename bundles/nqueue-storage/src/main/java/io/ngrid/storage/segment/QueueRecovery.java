@@ -47,7 +47,7 @@ public final class QueueRecovery {
         try {
             for (long number : numbers) {
                 QueueSegment segment = QueueSegment.open(files, directory, number, 0, owner);
-                QueueSegment previous = found.isEmpty() ? null : found.get(found.size() - 1);
+                QueueSegment previous = found.isEmpty() ? null : found.getLast();
                 if (previous != null && previous.isCompacted() && segment.header.base() < previous.end()) {
                     segment.file.close();
                     compactor.supersede(List.of(segment));

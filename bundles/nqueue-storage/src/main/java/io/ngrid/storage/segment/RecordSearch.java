@@ -46,7 +46,7 @@ final class RecordSearch {
         if (later.isEmpty()) {
             return;
         }
-        RecordChain last = later.get(later.size() - 1);
+        RecordChain last = later.getLast();
         new LookAlikes(first, later, segment).remove(last.footer != null || onlyZerosFrom(last.end) ? last : null);
         for (RecordChain chain : later) {
             for (StoredRecord record : chain.records) {

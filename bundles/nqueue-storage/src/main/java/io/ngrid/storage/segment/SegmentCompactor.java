@@ -49,7 +49,7 @@ public final class SegmentCompactor {
     public QueueSegment compactInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
         deleteSuperseded();
         List<QueueSegment> run = runAround(sparse, Long.MAX_VALUE, QueueSegment::isSparse);
-        QueueSegment first = run.get(0);
+        QueueSegment first = run.getFirst();
         QueueSegment copy = SegmentCopy.write(files, directory, run, run, first.copy, isLive);
         segments.replace(run, copy);
         try {
@@ -64,7 +64,7 @@ public final class SegmentCompactor {
     /** Durably deletes closed segments that a copy has replaced, now or in {@link #deleteSuperseded}. */
     void supersede(List<QueueSegment> originals) throws IOException {
         if (!originals.isEmpty()) {
-            superseded.delete(originals.get(0).path, () -> {
+            superseded.delete(originals.getFirst().path, () -> {
                 for (QueueSegment segment : originals) {
                     disk.delete(segment.path);
                 }
@@ -105,7 +105,7 @@ public final class SegmentCompactor {
         List<QueueSegment> run = List.copyOf(runAround(sparse, bound, isSparse));
         List<QueueSegment> sources =
                 run.stream().filter(segment -> segment.live() > 0).toList();
-        return new Compaction(run, SegmentCopy.write(files, directory, run, sources, run.get(0).copy + 1, isLive));
+        return new Compaction(run, SegmentCopy.write(files, directory, run, sources, run.getFirst().copy + 1, isLive));
     }
 
     /** Durably writes a new file in place of a damaged segment. The original stays unchanged, because it may share its blocks with the log. */

@@ -60,8 +60,8 @@ public final class SegmentCopy {
             SegmentFiles files, String directory, List<QueueSegment> run, int number, Elements elements)
             throws IOException {
         Disk disk = files.disk();
-        QueueSegment first = run.get(0);
-        QueueSegment last = run.get(run.size() - 1);
+        QueueSegment first = run.getFirst();
+        QueueSegment last = run.getLast();
         SegmentHeader header = new SegmentHeader(
                 first.header.owner(),
                 first.header.seed(),

@@ -18,7 +18,7 @@ final class SegmentList {
 
     /** Returns the newest segment, which is the active one unless it is sealed. */
     QueueSegment last() {
-        return segments.get(segments.size() - 1);
+        return segments.getLast();
     }
 
     void add(QueueSegment segment) {
@@ -36,7 +36,7 @@ final class SegmentList {
     /** Atomically replaces a run of adjacent segments with one segment. */
     void replace(List<QueueSegment> run, QueueSegment replacement) {
         List<QueueSegment> all = new ArrayList<>(segments);
-        all.set(all.indexOf(run.get(0)), replacement);
+        all.set(all.indexOf(run.getFirst()), replacement);
         all.removeAll(run);
         segments = List.copyOf(all);
     }

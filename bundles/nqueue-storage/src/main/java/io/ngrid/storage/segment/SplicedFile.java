@@ -79,8 +79,8 @@ public final class SplicedFile implements DiskFile {
             return 0;
         }
         List<Splice> splices = splices(position, end);
-        long keptFrom = keptBefore(position, splices.get(0));
-        long keptTo = keptBefore(end, splices.get(splices.size() - 1));
+        long keptFrom = keptBefore(position, splices.getFirst());
+        long keptTo = keptBefore(end, splices.getLast());
         if (keptFrom < 0 || keptTo < keptFrom || keptTo - keptFrom > end - position) {
             throw invalidSplice(position);
         }
@@ -121,7 +121,7 @@ public final class SplicedFile implements DiskFile {
         List<Splice> splices = new ArrayList<>((int) count);
         while (table.hasRemaining()) {
             Splice splice = Splice.read(table);
-            Splice previous = splices.isEmpty() ? splice : splices.get(splices.size() - 1);
+            Splice previous = splices.isEmpty() ? splice : splices.getLast();
             if (splice.kept() != keptBefore(splice.start(), previous)
                     || splice.start() < 0
                     || splice.length() < 1

@@ -37,7 +37,7 @@ public final class StandaloneStore extends QueueStore {
         List<QueueSegment> found = new QueueRecovery(files, directory, owner).segments(compactor);
         try {
             for (QueueSegment segment : found) {
-                recover(segment, segment == found.get(found.size() - 1), fsyncMayHaveFailed);
+                recover(segment, segment == found.getLast(), fsyncMayHaveFailed);
             }
             dirty = false;
         } finally {

@@ -72,6 +72,6 @@ public final class UnsyncedSegments {
     private static @Nullable Fsync of(List<QueueSegment> oldest) {
         return oldest.isEmpty()
                 ? null
-                : new Fsync(List.copyOf(oldest), oldest.get(oldest.size() - 1).end());
+                : new Fsync(List.copyOf(oldest), oldest.getLast().end());
     }
 }

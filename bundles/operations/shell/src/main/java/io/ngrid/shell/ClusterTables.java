@@ -32,14 +32,14 @@ final class ClusterTables {
                         List.of(finding.severity(), finding.code(), finding.subject()), key -> new ArrayList<>())
                 .add(finding));
         return groups.values().stream()
-                .flatMap(group -> group.size() <= MAX_UNGROUPED || group.get(0).subject() == Finding.Subject.NODE
+                .flatMap(group -> group.size() <= MAX_UNGROUPED || group.getFirst().subject() == Finding.Subject.NODE
                         ? group.stream()
                         : Stream.of(merged(group)))
                 .toList();
     }
 
     private static Finding merged(List<Finding> group) {
-        Finding first = group.get(0);
+        Finding first = group.getFirst();
         List<String> names =
                 group.stream().skip(1).map(Finding::name).distinct().toList();
         String similar = " " + (group.size() - 1) + " similar findings concern "

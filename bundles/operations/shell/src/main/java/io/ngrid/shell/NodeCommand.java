@@ -82,7 +82,7 @@ abstract class NodeCommand implements Action {
             throw new IllegalArgumentException("several queues are shown as " + Printable.value(text) + "; use one of "
                     + String.join(", ", names));
         }
-        return names.isEmpty() ? text : names.get(0);
+        return names.isEmpty() ? text : names.getFirst();
     }
 
     abstract void run(Output out);

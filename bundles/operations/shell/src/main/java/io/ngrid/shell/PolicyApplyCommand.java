@@ -30,7 +30,7 @@ public final class PolicyApplyCommand extends ConfirmedCommand {
         List<Change> preview = policies().preview(queues);
         for (Change change : preview) {
             List<String> lines = change.lines();
-            out.print(lines.get(0));
+            out.print(lines.getFirst());
             lines.stream().skip(1).forEach(line -> out.print("    " + line));
         }
         List<Change> changes = Change.applicable(preview);

@@ -90,7 +90,7 @@ final class Follower {
         RequestValidator.check(fetched.epoch(), fetched.previous(), fetched.entries());
         List<LogEntry> entries = fetched.entries();
         if (entries.isEmpty()
-                || !entries.get(entries.size() - 1).position().equals(fetched.last())
+                || !entries.getLast().position().equals(fetched.last())
                 || !matches(fetched.previous())) {
             return false;
         }
@@ -198,8 +198,8 @@ final class Follower {
      */
     private List<LogEntry> missing(List<LogEntry> entries, Effects out) {
         List<LogEntry> missing = entries.subList(firstMissing(entries), entries.size());
-        if (!missing.isEmpty() && missing.get(0).index() <= log.last().index()) {
-            long from = missing.get(0).index();
+        if (!missing.isEmpty() && missing.getFirst().index() <= log.last().index()) {
+            long from = missing.getFirst().index();
             if (from <= verified) {
                 throw new IllegalStateException("the leader of epoch " + epoch + " has a conflicting entry at " + from
                         + ", although the log was verified up to " + verified);

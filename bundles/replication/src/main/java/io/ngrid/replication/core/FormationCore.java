@@ -176,7 +176,7 @@ public final class FormationCore implements Formation {
      */
     private boolean mayForm() {
         List<NodeId> nodes = list.nodes();
-        return allAgree() && nodes.get(nodes.size() - 1).equals(self.node()) && peers.anyInCluster() == null;
+        return allAgree() && nodes.getLast().equals(self.node()) && peers.anyInCluster() == null;
     }
 
     /**

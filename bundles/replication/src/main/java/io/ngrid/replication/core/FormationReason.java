@@ -22,7 +22,7 @@ record FormationReason(Member self, int replicationQuorum, boolean restored, Pee
         if (member == null) {
             List<NodeId> nodes = list.nodes();
             return obstacle()
-                    .orElseGet(() -> "waiting for " + nodes.get(nodes.size() - 1) + ", the highest ID of " + nodes
+                    .orElseGet(() -> "waiting for " + nodes.getLast() + ", the highest ID of " + nodes
                             + ", to form the cluster");
         }
         return ClusterId.isRestore(member.cluster())

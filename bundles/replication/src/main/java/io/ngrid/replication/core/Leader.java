@@ -249,7 +249,7 @@ final class Leader {
 
     /** Returns the voters whose entries may be batched: none during a voter change or a leadership transfer. */
     private List<Progress> batchableVoters() {
-        return transferring || tallies.size() > 1 ? List.of() : tallies.get(0).others;
+        return transferring || tallies.size() > 1 ? List.of() : tallies.getFirst().others;
     }
 
     /**

@@ -39,7 +39,7 @@ final class LogClock {
 
     /** Truncation needs no handling, because a truncated tail is always replaced in the same step. */
     void appended(List<LogEntry> entries, long nowNanos) {
-        time = entries.get(entries.size() - 1).time();
+        time = entries.getLast().time();
         sinceNanos = nowNanos;
     }
 }

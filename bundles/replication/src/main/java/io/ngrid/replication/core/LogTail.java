@@ -116,12 +116,12 @@ final class LogTail {
     }
 
     void append(List<LogEntry> entries, Effects out) {
-        LogEntry first = entries.get(0);
+        LogEntry first = entries.getFirst();
         if (first.index() != last.index() + 1 || first.epoch() < last.epoch()) {
             throw new IllegalStateException("entry " + first.position() + " does not follow the log's end " + last);
         }
         appended.addAll(entries);
-        last = entries.get(entries.size() - 1).position();
+        last = entries.getLast().position();
         unflushed.add(new Change(++ticket, last.index()));
         out.change(new ReplicationEffect.Append(ticket, List.copyOf(entries)));
     }

@@ -71,7 +71,7 @@ final class PeerList {
         List<PeerAddress> shared = addresses.stream().filter(this::isShared).toList();
         List<PeerAddress> unconfirmed = of(AddressKind.UNCONFIRMED);
         if (!shared.isEmpty()) {
-            return shared.get(0);
+            return shared.getFirst();
         }
         if (unconfirmed.isEmpty() || !unresolved().isEmpty()) {
             return null;
@@ -79,7 +79,7 @@ final class PeerList {
         boolean isAlone = members.values().stream().allMatch(self::equals);
         boolean isAnchored = !of(AddressKind.EXACT).isEmpty()
                 || unconfirmed.stream().map(members::get).distinct().count() > 1;
-        return isAnchored && !isAlone ? null : unconfirmed.get(0);
+        return isAnchored && !isAlone ? null : unconfirmed.getFirst();
     }
 
     /** Whether there is evidence that an address stands for several nodes. */

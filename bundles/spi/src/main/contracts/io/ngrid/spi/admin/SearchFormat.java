@@ -71,7 +71,7 @@ public final class SearchFormat {
                 Set.of(ElementGroup.DEAD),
                 query.text(),
                 query.fields(),
-                found.get(0).cause());
+                found.getFirst().cause());
     }
 
     /** The number of matches, with its noun. */

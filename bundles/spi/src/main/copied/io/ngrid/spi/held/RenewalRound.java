@@ -77,7 +77,7 @@ final class RenewalRound {
                 while (next < entries.size() && (next == first || bytes(entries.get(next)) <= room)) {
                     room -= bytes(entries.get(next++));
                 }
-                writes.get(writes.size() - 1).add(new Part(part.owner, entries.subList(first, next)));
+                writes.getLast().add(new Part(part.owner, entries.subList(first, next)));
             } while (next < entries.size());
         }
         return writes;

@@ -325,7 +325,7 @@ public final class ConfigFile {
     public void refuseOtherKeys() {
         List<String> others = otherKeys();
         if (!others.isEmpty()) {
-            throw refused(others.get(0), delivered(others.get(0)), "the keys " + String.join(", ", known));
+            throw refused(others.getFirst(), delivered(others.getFirst()), "the keys " + String.join(", ", known));
         }
     }
 

@@ -62,7 +62,7 @@ public final class KarafParser {
         String text = Files.readString(file, ENCODING);
         // A further line completes a continued one, instead of being a line by itself.
         List<Line> lines = lines(text + "\nend");
-        return !lines.get(lines.size() - 1).equals(new Line("end", ""));
+        return !lines.getLast().equals(new Line("end", ""));
     }
 
     /** Returns all lines, including those whose key a later line repeats. */

@@ -97,7 +97,7 @@ public final class RefusedFiles {
      */
     public static @Nullable String reason(BundleContext context, String pid) {
         List<Refusal> found = find(context, "(" + PID + "=" + pid + ")");
-        return found.isEmpty() ? null : found.get(0).reason();
+        return found.isEmpty() ? null : found.getFirst().reason();
     }
 
     /**

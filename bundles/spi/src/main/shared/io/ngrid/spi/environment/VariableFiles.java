@@ -71,7 +71,7 @@ public final class VariableFiles {
         String variables = (causes.isEmpty() ? ofFile : causes)
                 .stream().map(Line::variable).distinct().collect(Collectors.joining(", "));
         if (causes.isEmpty() && !ofFile.isEmpty() && Objects.equals(key, "name")) {
-            Line other = ofFile.get(0);
+            Line other = ofFile.getFirst();
             variables = other.variable()
                             .substring(
                                     0, other.variable().length() - other.key().length()) + "NAME";

@@ -17,7 +17,7 @@ record CertificatePath(List<X509Certificate> certificates) {
 
     static CertificatePath of(List<X509Certificate> chain, Set<X509Certificate> trusted) {
         List<X509Certificate> path = new ArrayList<>();
-        X509Certificate next = chain.get(0);
+        X509Certificate next = chain.getFirst();
         while (next != null && !path.contains(next)) {
             X509Certificate last = next;
             path.add(last);

@@ -51,7 +51,7 @@ public final class Credentials {
         TlsFiles.KeyEntry own = files.keyEntry();
         Set<X509Certificate> trusted = files.trusted();
         try {
-            if (!matches(own.key(), own.chain().get(0))) {
+            if (!matches(own.key(), own.chain().getFirst())) {
                 throw new IOException("the key in "
                         + (settings.key() == null
                                 ? "tls.certificate = " + settings.certificate()
@@ -132,7 +132,7 @@ public final class Credentials {
 
     /** The port's own certificate. */
     public X509Certificate certificate() {
-        return own.chain().get(0);
+        return own.chain().getFirst();
     }
 
     /** Describes the certificate and each of its issuers that is expired or not yet valid. */

@@ -108,13 +108,13 @@ public final class TlsFiles {
         Path file = settings.key() == null ? certificate : settings.key();
         String setting = settings.key() == null ? "tls.certificate" : "tls.key";
         for (X509Certificate later : chain.subList(1, chain.size())) {
-            if (hasKeyOf(file, later) && !hasKeyOf(file, chain.get(0))) {
+            if (hasKeyOf(file, later) && !hasKeyOf(file, chain.getFirst())) {
                 throw new IOException("tls.certificate = " + certificate + " is in the wrong order: it starts with "
-                        + CertificateNames.subject(chain.get(0)) + ", but the key belongs to "
+                        + CertificateNames.subject(chain.getFirst()) + ", but the key belongs to "
                         + CertificateNames.subject(later) + ". Put that certificate first, followed by its issuers");
             }
         }
-        PrivateKey key = parse(setting, file, () -> key(file, chain.get(0)));
+        PrivateKey key = parse(setting, file, () -> key(file, chain.getFirst()));
         return new KeyEntry(key, chain);
     }
 

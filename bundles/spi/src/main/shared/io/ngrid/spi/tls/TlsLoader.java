@@ -106,7 +106,7 @@ public final class TlsLoader {
             TlsSettings settings = changed.settings();
             throw new IOException("tls.certificate = " + settings.certificate()
                     + (settings.trusted() == null ? "" : " with tls.trusted = " + settings.trusted())
-                    + " cannot be used: " + problems.get(0));
+                    + " cannot be used: " + problems.getFirst());
         }
         credentials = candidate;
         files = changed;

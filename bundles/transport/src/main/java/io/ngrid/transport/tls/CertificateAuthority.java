@@ -81,21 +81,21 @@ public final class CertificateAuthority implements CertificateGenerator {
                 keytool.issue(AUTHORITY, "node-" + subject.name(), subject, validity);
                 TlsFiles.KeyEntry own = keytool.get("node-" + subject.name());
                 Path files = directory.resolve(subject.directory());
-                write(files, own, authority.chain().get(0));
+                write(files, own, authority.chain().getFirst());
                 lines.add("Node " + subject.name() + ": " + files + ", for " + String.join(", ", subject.hosts())
-                        + ", until " + own.chain().get(0).getNotAfter().toInstant());
+                        + ", until " + own.chain().getFirst().getNotAfter().toInstant());
                 if (subject.address().id() == null) {
                     lines.add("  It has no setup file, because it has no ID, as in node-1@" + subject.name());
                 } else {
                     Path setup = directory.resolve(subject.directory() + SetupFile.SUFFIX);
-                    X509Certificate issuer = authority.chain().get(0);
+                    X509Certificate issuer = authority.chain().getFirst();
                     write(
                             setup,
                             new SetupFile(
                                             subject.address(),
                                             peers,
                                             own.key(),
-                                            own.chain().get(0),
+                                            own.chain().getFirst(),
                                             issuer)
                                     .text());
                     lines.add(

@@ -38,8 +38,8 @@ record CertificateSubject(String name, List<String> hosts, PeerAddress address) 
         String port = given.matches()
                 ? given.group(1)
                 : String.valueOf(NGridConfig.builder().build().port());
-        PeerAddress address = PeerAddress.parse((id == null ? "" : id + "@") + hosts.get(0) + ":" + port);
-        return new CertificateSubject(id == null ? hosts.get(0) : id.value(), hosts, address);
+        PeerAddress address = PeerAddress.parse((id == null ? "" : id + "@") + hosts.getFirst() + ":" + port);
+        return new CertificateSubject(id == null ? hosts.getFirst() : id.value(), hosts, address);
     }
 
     private static String host(String text) {

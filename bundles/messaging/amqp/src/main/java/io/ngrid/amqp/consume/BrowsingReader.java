@@ -93,7 +93,7 @@ final class BrowsingReader implements QueueReader {
         if (elements.isEmpty()) {
             return ReadResult.NOTHING;
         }
-        cursors.put(state, elements.get(elements.size() - 1).sequence() + 1);
+        cursors.put(state, elements.getLast().sequence() + 1);
         return unseen(elements.stream()
                 .filter(element ->
                         element.remaining().filter(time -> !time.isZero()).isEmpty())

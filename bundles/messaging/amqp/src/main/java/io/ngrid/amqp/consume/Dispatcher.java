@@ -434,7 +434,7 @@ final class Dispatcher {
         boolean keepsOnlyOne = false;
         if (!batch.items().isEmpty()) {
             idleDrain.interrupt();
-            Delivery<byte[]> first = batch.items().get(0).delivery();
+            Delivery<byte[]> first = batch.items().getFirst().delivery();
             if (first instanceof WorkerDelivery own) {
                 keepsOnlyOne = window.setQueueLimit(own.queueLimit());
             }

@@ -239,7 +239,7 @@ final class LeasingReader implements QueueReader {
     /** Discards nothing unless the subscription still has this link's selector, and delivers nothing that has another codec. */
     private CompletableFuture<ReadResult> verified(ReadResult batch) {
         if (batch.items().isEmpty()
-                || (feed.isCurrent(Objects.requireNonNull(batch.items().get(0).delivery())
+                || (feed.isCurrent(Objects.requireNonNull(batch.items().getFirst().delivery())
                                 .id())
                         && batch.items().stream().noneMatch(item -> item.fate() == ReadResult.Fate.DISCARD))) {
             return CompletableFuture.completedFuture(batch);

@@ -121,7 +121,7 @@ final class DurableSubscriptions {
                             taken(id, id.queue(topic), ", which exists and does not subscribe to the topic. Choose"));
             return new Plan(free, selector, null, previous);
         }
-        Subscription joined = declared.get(0);
+        Subscription joined = declared.getFirst();
         Selector stored = directory.selectors.of(joined.settings());
         if (!selector.isAll() && !(Catalog.selector(joined.settings()).isPresent() && stored.isSameAs(selector))) {
             throw taken(

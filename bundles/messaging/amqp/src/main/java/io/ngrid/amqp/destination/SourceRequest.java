@@ -37,7 +37,7 @@ record SourceRequest(
         boolean shared = Termini.has(source.getCapabilities(), Termini.SHARED);
         boolean durable = source.getDurable() != null && source.getDurable() != TerminusDurability.NONE;
         return new SourceRequest(
-                selectors.isEmpty() ? Selector.ALL : selector((DescribedType) selectors.get(0)),
+                selectors.isEmpty() ? Selector.ALL : selector((DescribedType) selectors.getFirst()),
                 !filters(source, NO_LOCAL).isEmpty(),
                 shared || durable ? subscription(client, linkName, source.getCapabilities(), durable) : null,
                 shared,

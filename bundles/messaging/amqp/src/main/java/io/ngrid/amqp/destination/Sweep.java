@@ -80,7 +80,7 @@ final class Sweep {
                 .orElse(
                         elements.isEmpty()
                                 ? 0
-                                : elements.get(elements.size() - 1).sequence() + 1);
+                                : elements.getLast().sequence() + 1);
     }
 
     private List<Long> unmatched(ElementPage<byte[]> page) {

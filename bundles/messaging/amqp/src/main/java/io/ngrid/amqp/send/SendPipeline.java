@@ -181,7 +181,7 @@ final class SendPipeline {
     /** Replaces the refusal of a single message with a more specific one, such as the deletion of its destination. */
     private static CompletableFuture<Step.Outcome> explained(Step.Outcome outcome, List<Send> batch) {
         if (outcome instanceof Step.Refused && batch.size() == 1) {
-            return batch.get(0)
+            return batch.getFirst()
                     .target
                     .thenCompose(Target::verify)
                     .handle((ignored, failure) -> failure != null && Grid.cause(failure) instanceof Refusal refusal
@@ -239,7 +239,7 @@ final class SendPipeline {
 
     private void blocked(Step.Blocked obstacle, List<Send> batch) {
         blocked = obstacle;
-        uncommitted.waitFor(obstacle.full() == null ? batch.get(0).destination() : obstacle.destination());
+        uncommitted.waitFor(obstacle.full() == null ? batch.getFirst().destination() : obstacle.destination());
         rejectExcess();
         int fitting = obstacle.full() == null ? 0 : obstacle.full().fitting();
         // Without a position, the first message may fit, or may not be for the subscription that is full.

@@ -70,7 +70,7 @@ final class CompletionListeners {
         if (!used.isEmpty()) {
             List<JmsSessionId> ids = used.stream().map(QpidSessionAccess::id).toList();
             closingSessions.addAll(ids);
-            awaitOutcomes(used.get(0), send -> ids.contains(UnconfirmedSends.sessionOf(send)), timeoutMillis);
+            awaitOutcomes(used.getFirst(), send -> ids.contains(UnconfirmedSends.sessionOf(send)), timeoutMillis);
             used.forEach(session -> awaitQueued(session, limit));
         }
     }

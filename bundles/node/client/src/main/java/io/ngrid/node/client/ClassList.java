@@ -35,8 +35,8 @@ record ClassList(
             return new ClassList(setting, declared, names, null);
         }
         // Object, Map, List and JsonNode take any element as it is.
-        boolean typed = !names.isEmpty() && !UNTYPED.matcher(names.get(0)).matches();
-        return new ClassList(setting, declared, List.of(), typed ? names.get(0) : null);
+        boolean typed = !names.isEmpty() && !UNTYPED.matcher(names.getFirst()).matches();
+        return new ClassList(setting, declared, List.of(), typed ? names.getFirst() : null);
     }
 
     static boolean appliesTo(String codecName) {
@@ -68,8 +68,8 @@ record ClassList(
         if (elementType != null) {
             if (!known.isEmpty()
                     && !includes(known, elementType)
-                    && !UNTYPED.matcher(known.get(0)).matches()) {
-                throw otherType(object, known.get(0), elementType);
+                    && !UNTYPED.matcher(known.getFirst()).matches()) {
+                throw otherType(object, known.getFirst(), elementType);
             }
             return requested;
         }

@@ -89,7 +89,7 @@ final class Exclusions {
             return offer;
         }
         QueueAction.OfferWith selected =
-                withUnmatched(new QueueAction.OfferWith(queue, bodies.get(0), null, delayNanos));
+                withUnmatched(new QueueAction.OfferWith(queue, bodies.getFirst(), null, delayNanos));
         return selected.unmatched().isEmpty() ? offer : selected;
     }
 

@@ -118,7 +118,7 @@ final class LazyCreation {
             }
             // This is the last allocation, so that a failure changes nothing [D5].
             result = List.of(new Prerequisite(client.order()));
-            attempt = result.get(0);
+            attempt = result.getFirst();
         }
         try {
             withClasses(requested -> propose(requested, null));

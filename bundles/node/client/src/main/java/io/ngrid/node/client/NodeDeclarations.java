@@ -107,7 +107,7 @@ public final class NodeDeclarations {
                         && each.declaration.keys().equals(object.keysOfProgram())
                         && !each.object.equals(object));
         declareOpened(settings, bundle);
-        return superseded.isEmpty() ? null : ((DeclaredObject.OfQueue) superseded.get(0).object).settings();
+        return superseded.isEmpty() ? null : ((DeclaredObject.OfQueue) superseded.getFirst().object).settings();
     }
 
     /** Records the changes of a program in the audit trail. */
@@ -155,8 +155,8 @@ public final class NodeDeclarations {
         ActiveDeclaration added =
                 new ActiveDeclaration(object, declaration, source, client, with.audit(), with.timeoutNanos());
         if (own.size() >= (declaration.isComplete() ? 1 : DeclarationRules.MAX_VALUES)) {
-            added.replace(own.get(0));
-            all.remove(own.get(0));
+            added.replace(own.getFirst());
+            all.remove(own.getFirst());
         }
         all.add(added);
         byObject.put(new Name(object), List.copyOf(all));

@@ -41,7 +41,7 @@ public final class NodeMeters {
                     to,
                     new Probe(
                             request.epoch(),
-                            request.entries().get(request.entries().size() - 1).index(),
+                            request.entries().getLast().index(),
                             clock.getAsLong()));
         }
     }

@@ -60,7 +60,7 @@ public sealed interface Command {
         /** Whether it consists of one action that must not share its entry with others. */
         public boolean isExclusive() {
             return steps.size() == 1
-                    && steps.get(0) instanceof Single single
+                    && steps.getFirst() instanceof Single single
                     && !single.action().isBatchable();
         }
 
@@ -131,7 +131,7 @@ public sealed interface Command {
                     && offer.bodies().size() == 1
                     && (bodies.isEmpty() || offer.queue().equals(queue))) {
                 queue = offer.queue();
-                bodies.add(offer.bodies().get(0));
+                bodies.add(offer.bodies().getFirst());
             }
             steps.add(bodies.isEmpty() ? new Single(actions.get(i)) : new Offers(queue, PackedBodies.of(bodies)));
             i += Math.max(1, bodies.size());

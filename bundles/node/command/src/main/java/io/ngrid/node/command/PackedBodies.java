@@ -13,7 +13,7 @@ public record PackedBodies(byte[] data, int[] bounds) {
     /** Copies bodies into one array. A single body is shared instead. */
     public static PackedBodies of(List<byte[]> bodies) {
         if (bodies.size() == 1) {
-            return new PackedBodies(bodies.get(0), new int[] {0, bodies.get(0).length});
+            return new PackedBodies(bodies.getFirst(), new int[] {0, bodies.getFirst().length});
         }
         int[] bounds = new int[bodies.size() + 1];
         for (int i = 0; i < bodies.size(); i++) {

@@ -66,10 +66,10 @@ public sealed interface Request {
     record Batch(Command.Batch command, byte[] payload) implements Request {
         /** Combines one or more writes with consecutive sequences. */
         static Batch of(List<Write> writes, boolean shared) {
-            Write last = writes.get(writes.size() - 1);
+            Write last = writes.getLast();
             Command.Batch command = new Command.Batch(
                     last.session(),
-                    writes.get(0).sequence(),
+                    writes.getFirst().sequence(),
                     last.floor(),
                     last.closed(),
                     List.of(),

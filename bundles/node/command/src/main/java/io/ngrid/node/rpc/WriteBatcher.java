@@ -78,7 +78,7 @@ public final class WriteBatcher {
         if (buffered.isEmpty()) {
             return true;
         }
-        Request.Write last = buffered.get(buffered.size() - 1);
+        Request.Write last = buffered.getLast();
         return last.sequence() + 1 == write.sequence()
                 && last.session().equals(write.session())
                 && bytes + size <= maxBytes
@@ -87,11 +87,11 @@ public final class WriteBatcher {
 
     public void flush() {
         if (!buffered.isEmpty()) {
-            int minBytes = buffered.get(0).action() instanceof QueueAction.Offer
+            int minBytes = buffered.getFirst().action() instanceof QueueAction.Offer
                     ? MIN_SHARED_OFFER_BYTES
                     : ClientRequest.LARGE_BYTES;
             boolean shared = bytes - buffered.size() * Request.OVERHEAD_BYTES >= minBytes && bytes <= maxSharedBytes;
-            Request next = buffered.size() == 1 && !shared ? buffered.get(0) : Request.Batch.of(buffered, shared);
+            Request next = buffered.size() == 1 && !shared ? buffered.getFirst() : Request.Batch.of(buffered, shared);
             discard();
             out.accept(next);
         }

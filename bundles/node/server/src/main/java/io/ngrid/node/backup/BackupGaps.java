@@ -38,7 +38,7 @@ final class BackupGaps {
     }
 
     private void add(String queue, long sequence) {
-        Range end = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+        Range end = ranges.isEmpty() ? null : ranges.getLast();
         if (end != null && end.queue.equals(queue) && end.last == sequence - 1) {
             ranges.set(ranges.size() - 1, new Range(queue, end.first, sequence));
         } else {
@@ -60,7 +60,7 @@ final class BackupGaps {
             return unknown ? Optional.of("damaged elements") : Optional.empty();
         }
         if (count == 1) {
-            return Optional.of("the damaged element " + ranges.get(0).first + " of queue " + ranges.get(0).queue);
+            return Optional.of("the damaged element " + ranges.getFirst().first + " of queue " + ranges.getFirst().queue);
         }
         return Optional.of(count + " damaged elements: "
                 + ranges.stream().limit(MAX_NAMED).map(Range::text).collect(Collectors.joining(", "))

@@ -125,7 +125,7 @@ final class DeadLetterMerge {
                     omitted.add(sequence);
                 }
             }
-            from = Math.min(page.next(), sequences.get(sequences.size() - 1) + 1);
+            from = Math.min(page.next(), sequences.getLast() + 1);
         }
         candidates.values().removeIf(digest -> digest.failure == null);
     }

@@ -60,7 +60,7 @@ final class Losses {
 
     private void add(String queue, long sequence, boolean setAside, String file) {
         List<Range> ranges = byQueue.computeIfAbsent(queue, name -> new ArrayList<>());
-        Range end = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+        Range end = ranges.isEmpty() ? null : ranges.getLast();
         if (end != null && end.last == sequence - 1 && end.setAside == setAside && end.file.equals(file)) {
             ranges.set(ranges.size() - 1, new Range(queue, end.first, sequence, setAside, file));
         } else {

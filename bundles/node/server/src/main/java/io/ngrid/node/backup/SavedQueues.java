@@ -101,8 +101,8 @@ final class SavedQueues {
     /** Streams the stored reasons of a queue and its dead-letter queue in the order of their numbers [Q32]. */
     void reasons(long created, SavedState.BodySink sink) {
         List<QueueState> queues = ofStore(created);
-        QueueState one = queues.get(0);
-        QueueState other = queues.get(queues.size() - 1);
+        QueueState one = queues.getFirst();
+        QueueState other = queues.getLast();
         bodies.read(
                 one.reasonsKey(),
                 firstReasonAfterCheckpoint(created),

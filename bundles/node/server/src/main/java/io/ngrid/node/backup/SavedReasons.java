@@ -92,7 +92,7 @@ final class SavedReasons {
             }
         };
         bodies.read(
-                queues.get(0).reasonsKey(),
+                queues.getFirst().reasonsKey(),
                 checkpointEnd,
                 ranges -> Arrays.stream(numbers).forEach(number -> ranges.accept(number, number)),
                 replacingLost(withinLimit, onCorruption));

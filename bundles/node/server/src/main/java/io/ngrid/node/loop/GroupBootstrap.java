@@ -128,14 +128,14 @@ public record GroupBootstrap(
             throw new CorruptionException(
                     "log", 0, "the node belongs to a cluster, but its log has no formation entry");
         }
-        return Configuration.decode(configurations.get(0).payload());
+        return Configuration.decode(configurations.getFirst().payload());
     }
 
     private static Configuration latest(Configuration applied, List<LogEntry> configurations) {
         return configurations.isEmpty()
                 ? applied
                 : Configuration.decode(
-                        configurations.get(configurations.size() - 1).payload());
+                        configurations.getLast().payload());
     }
 
     private static boolean dropsProvisional(
@@ -219,7 +219,7 @@ public record GroupBootstrap(
         long last = log.last().index();
         long time = last == 0 || last < log.firstIndex()
                 ? state.time()
-                : log.entries(last, 1).get(0).time();
+                : log.entries(last, 1).getFirst().time();
         return new ReplicationOptions(
                 self,
                 applied,

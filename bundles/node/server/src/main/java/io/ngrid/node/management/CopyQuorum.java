@@ -39,7 +39,7 @@ final class CopyQuorum {
         if (valid.stream().distinct().count() != 1) { // answers differ while the membership changes
             return false;
         }
-        Notice.CopyVerified agreed = valid.get(0);
+        Notice.CopyVerified agreed = valid.getFirst();
         long others =
                 agreed.voters().stream().filter(voter -> !voter.equals(self)).count();
         return valid.size() >= Math.min(agreed.replicationQuorum(), others);

@@ -26,7 +26,7 @@ final class EventLog {
         both.sort(NEWEST_FIRST); // linear for sorted runs, and stable, so known entries precede their duplicates
         List<Entry> union = new ArrayList<>(both.size());
         for (Entry entry : both) {
-            if (union.isEmpty() || NEWEST_FIRST.compare(union.get(union.size() - 1), entry) != 0) {
+            if (union.isEmpty() || NEWEST_FIRST.compare(union.getLast(), entry) != 0) {
                 union.add(entry);
             }
         }

@@ -46,7 +46,7 @@ final class VoterAddresses {
     void load(NodeStatus status) {
         if (ConfiguredPeers.hasRemote(config)) {
             saved = file.read(body -> new String(body, UTF_8).lines().toList()).orElse(List.of());
-            if (!saved.isEmpty() && saved.get(0).equals(header(status))) {
+            if (!saved.isEmpty() && saved.getFirst().equals(header(status))) {
                 engine.remember(addresses(saved));
             }
         }

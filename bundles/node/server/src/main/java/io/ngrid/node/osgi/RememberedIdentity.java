@@ -222,8 +222,8 @@ final class RememberedIdentity {
         List<PeerAddress> peers = config.peers();
         return peers.isEmpty()
                 || (peers.size() == 1
-                        && peers.get(0).port() == config.port()
-                        && isSameHost(peers.get(0).host(), config.host()));
+                        && peers.getFirst().port() == config.port()
+                        && isSameHost(peers.getFirst().host(), config.host()));
     }
 
     private static boolean isSameHost(String one, String other) {

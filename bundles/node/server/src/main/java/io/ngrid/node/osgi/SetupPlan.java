@@ -84,7 +84,7 @@ record SetupPlan(Map<String, String> settings, Map<String, Credential> credentia
         try {
             TlsFiles files = TlsFiles.read(TlsSettings.of(config.tls()));
             trusted = files.trusted();
-            current = files.keyEntry().chain().get(0);
+            current = files.keyEntry().chain().getFirst();
         } catch (IOException e) {
             return false;
         }

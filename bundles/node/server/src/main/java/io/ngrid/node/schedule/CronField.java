@@ -83,7 +83,7 @@ record CronField(String title, int min, int max, List<String> names) {
             throw refusal(
                     text,
                     "is not within " + min + " to " + max
-                            + (names.isEmpty() ? "" : " or " + names.get(0) + " to " + names.get(names.size() - 1)));
+                            + (names.isEmpty() ? "" : " or " + names.getFirst() + " to " + names.getLast()));
         }
         return value;
     }

@@ -105,7 +105,7 @@ public final class ScheduleFile {
         try {
             return Definition.ofText(
                     schedule,
-                    file.targets.get(0),
+                    file.targets.getFirst(),
                     Objects.requireNonNullElse(element, schedule.name()),
                     orderingKey == null ? file.options : file.options.withOrderingKey(orderingKey));
         } catch (IllegalArgumentException | CodecException e) {

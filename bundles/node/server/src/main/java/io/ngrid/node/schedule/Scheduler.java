@@ -85,7 +85,7 @@ public final class Scheduler implements AutoCloseable {
                 definition,
                 provisional.isEmpty()
                         ? null
-                        : () -> Definition.of(schedule, provisional.resolve().get(0)),
+                        : () -> Definition.of(schedule, provisional.resolve().getFirst()),
                 bundle,
                 false);
     }

@@ -54,7 +54,7 @@ final class SharedCommits {
             throw e;
         } catch (RuntimeException e) {
             if (group.size() == 1) {
-                group.get(0).runner().refused(group.get(0).change(), e);
+                group.getFirst().runner().refused(group.getFirst().change(), e);
                 return;
             }
         }

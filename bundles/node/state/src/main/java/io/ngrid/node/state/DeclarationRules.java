@@ -125,7 +125,7 @@ public final class DeclarationRules {
 
     /** Leaves the source with its earlier values of the edited keys, so that a retry is the same edit. */
     private static DeclarationRecord withRefusal(DeclarationRecord record, Map<String, String> edits) {
-        Declarer declarer = record.declarers().get(record.declarers().size() - 1);
+        Declarer declarer = record.declarers().getLast();
         Map<String, List<String>> current = new HashMap<>(declarer.current());
         Map<String, String> refused = new HashMap<>(declarer.refused());
         refused.putAll(edits);

@@ -80,7 +80,7 @@ public final class DeliveryStanding {
                                 new DeliveryRef(
                                         queue,
                                         received.queue(),
-                                        sequences.get(sequences.size() - 1),
+                                        sequences.getLast(),
                                         received.receipt()))
                         != null;
     }

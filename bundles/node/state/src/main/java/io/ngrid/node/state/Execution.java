@@ -677,7 +677,7 @@ final class Execution implements Action.Executor {
         if (!(result instanceof Result.Polled polled) || polled.sequences().isEmpty()) {
             return;
         }
-        long first = polled.sequences().get(0);
+        long first = polled.sequences().getFirst();
         long last = first;
         for (long sequence : polled.sequences()) {
             if (sequence > last + 1 || sequence < last) { // priorities reorder a poll

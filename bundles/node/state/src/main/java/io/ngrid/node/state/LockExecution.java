@@ -70,7 +70,7 @@ final class LockExecution implements LockAction.Handler {
                 action.stays() ? lock.queue().with(node) : lock.queue().without(node);
         if (lock.isReleased() && action.stays()) {
             if (!queue.isTurnOf(node) && now >= queue.reservedUntil()) {
-                queue = queue.without(queue.nodes().get(0)).reservedAt(now);
+                queue = queue.without(queue.nodes().getFirst()).reservedAt(now);
             }
             execution.store(execution.heldLocks().with(name, lock.with(queue)));
             return queue.isTurnOf(node) ? execute(action.acquire()) : new Result.Locked(0, queue.reservedUntil() - now);

@@ -70,7 +70,7 @@ public final class PendingReasons {
     /** The complete answer, given the body of each number. */
     public Answer completed(List<byte[]> bodies) {
         if (answer instanceof Answer.Value) {
-            String trace = FailureText.ofBody(bodies.get(0)).stackTrace();
+            String trace = FailureText.ofBody(bodies.getFirst()).stackTrace();
             return trace.isEmpty() ? answer : new Answer.Value(trace.getBytes(StandardCharsets.UTF_8), 0);
         }
         Map<Long, String> reasons = new HashMap<>();

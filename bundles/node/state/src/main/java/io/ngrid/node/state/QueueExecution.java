@@ -132,7 +132,7 @@ final class QueueExecution implements QueueAction.Handler {
         }
         return new Result.Flag(
                 count == 1
-                        ? append(queue, Slice.of(elements.get(0)), delay)
+                        ? append(queue, Slice.of(elements.getFirst()), delay)
                         : append(queue, PackedBodies.of(elements), delay));
     }
 

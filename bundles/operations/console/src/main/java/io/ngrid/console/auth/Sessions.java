@@ -35,7 +35,7 @@ final class Sessions {
                 .filter(session -> session.user.name().equals(user.name()))
                 .toList();
         if (own.size() >= MAX_PER_USER) {
-            byDigest.values().remove(own.get(0));
+            byDigest.values().remove(own.getFirst());
         } else if (byDigest.size() >= MAX) {
             byDigest.remove(byDigest.keySet().iterator().next());
         }

@@ -82,7 +82,7 @@ public final class DamageFindings {
                 sequences.stream().limit(MAX_SEQUENCES).map(String::valueOf).collect(Collectors.joining(", "));
         String command = sequences.size() > 1 || !complete
                 ? "ngrid:element-delete-damaged " + queue
-                : "ngrid:element-delete " + queue + " " + sequences.get(0);
+                : "ngrid:element-delete " + queue + " " + sequences.getFirst();
         String recover = unasked.isEmpty()
                 ? "If a file was moved away, move it back"
                 : "Start or reconnect " + String.join(", ", unasked) + ", or return a file that was moved away";

@@ -100,7 +100,7 @@ public record ConnectionService(NodeView view, Gateways gateways, Audit audit) i
     @Override
     public ConnectionDetail detail(String id) {
         Answer answer = about(id, "detail");
-        return new ConnectionDetail(answer.connections().get(0), answer.links());
+        return new ConnectionDetail(answer.connections().getFirst(), answer.links());
     }
 
     /** Only this node audits it, because it knows the user. The client is not told who has closed its connection. */

@@ -207,7 +207,7 @@ public record PolicyService(NodeView view, Gateways gateways, Audit audit) imple
             applyAll(changes, change -> {}, (change, reason) -> refusals.add(change.queue() + ": " + reason));
         } catch (IllegalStateException e) {
             String message =
-                    e.getMessage() + (refusals.isEmpty() ? "" : ". The first that was refused is " + refusals.get(0));
+                    e.getMessage() + (refusals.isEmpty() ? "" : ". The first that was refused is " + refusals.getFirst());
             throw refusals.size() == changes.size()
                     ? new RefusedException(message)
                     : new IllegalStateException(message, e);

@@ -264,7 +264,7 @@ public final class QueueService implements QueueOperations {
         QueueSettings settings = catalog.queue(queue);
         QueueElement<byte[]> element =
                 catalog.open(settings).admin().get(sequence).orElseThrow(() -> missing(queue, sequence));
-        return views.show(settings, List.of(element), CONTENT_LENGTH).get(0);
+        return views.show(settings, List.of(element), CONTENT_LENGTH).getFirst();
     }
 
     @Override

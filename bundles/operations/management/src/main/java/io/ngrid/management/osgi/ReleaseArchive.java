@@ -53,8 +53,8 @@ record ReleaseArchive(String version, int level, Set<String> bundles) {
                     || !"false".equals(manifest.getMainAttributes().getValue("Karaf-Feature-Start"))) {
                 throw new IOException("it is not the KAR of one NGrid release, such as ngrid-features-1.6.0.kar");
             }
-            String version = repositories.get(0).group(1);
-            String features = new String(content(kar, repositories.get(0).group()), UTF_8);
+            String version = repositories.getFirst().group(1);
+            String features = new String(content(kar, repositories.getFirst().group()), UTF_8);
             Set<String> bundles = new HashSet<>();
             for (MatchResult artifact : ARTIFACT.matcher(features).results().toList()) {
                 String suffix = artifact.group(3) == null ? ".jar" : "-" + artifact.group(4) + "." + artifact.group(3);

@@ -23,7 +23,7 @@ final class Matches {
         if (index == 0) {
             blocks.add(new long[2 * BLOCK]);
         }
-        long[] block = blocks.get(blocks.size() - 1);
+        long[] block = blocks.getLast();
         block[2 * index] = sequence;
         block[2 * index + 1] = stamp;
         size++;

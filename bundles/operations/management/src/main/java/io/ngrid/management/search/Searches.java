@@ -137,7 +137,7 @@ public final class Searches implements AutoCloseable {
     private boolean discardOldest(Search newer, long minMatches) {
         List<Search> ended =
                 all(other -> other.user.equals(newer.user) && !other.isRunning() && other.size() >= minMatches);
-        return !ended.isEmpty() && retained.remove(ended.get(0).id) != null;
+        return !ended.isEmpty() && retained.remove(ended.getFirst().id) != null;
     }
 
     private synchronized List<Search> all(Predicate<Search> condition) {

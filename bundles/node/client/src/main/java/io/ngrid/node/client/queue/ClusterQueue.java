@@ -396,7 +396,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<@Nullable E> pollAsync() {
-        return startPoll(1, elements -> elements.isEmpty() ? null : elements.get(0));
+        return startPoll(1, elements -> elements.isEmpty() ? null : elements.getFirst());
     }
 
     @Override
@@ -599,7 +599,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private @Nullable E first(WriteResult response) {
         List<E> elements = decoded(response);
-        return elements.isEmpty() ? null : elements.get(0);
+        return elements.isEmpty() ? null : elements.getFirst();
     }
 
     private List<E> decoded(WriteResult response) {
@@ -648,7 +648,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public @Nullable E peek() {
         List<E> head =
                 client.level() < FeatureLevel.FAIR_QUEUES ? browse(0, 1) : decoded(calls.read(new Query.Head(name)));
-        return head.isEmpty() ? null : head.get(0);
+        return head.isEmpty() ? null : head.getFirst();
     }
 
     @Override

@@ -123,7 +123,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
                                             listing(read).queue(),
                                             sequence,
                                             targetQueue,
-                                            read.bodies().get(0)))
+                                            read.bodies().getFirst()))
                             .value();
                 },
                 moved -> "moved to " + targetQueue + " as sequence " + moved);

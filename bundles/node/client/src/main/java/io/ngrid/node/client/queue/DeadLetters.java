@@ -53,7 +53,7 @@ final class DeadLetters {
      */
     CompletableFuture<CodecException> store(List<Letter> letters, List<?> decoded) {
         String where = "among the dead letters of " + queue;
-        String reason = ElementDecoder.causeOf(letters.get(0).cause()).text(ElementDecoder.NOTE);
+        String reason = ElementDecoder.causeOf(letters.getFirst().cause()).text(ElementDecoder.NOTE);
         // A poll can return far more than one write can hold.
         List<List<byte[]>> chunks =
                 Payloads.chunks(letters.stream().map(Letter::body).toList(), Payloads::size);
@@ -107,13 +107,13 @@ final class DeadLetters {
     }
 
     private static String reason(List<Letter> letters) {
-        return String.valueOf(letters.get(0).cause().getMessage());
+        return String.valueOf(letters.getFirst().cause().getMessage());
     }
 
     private static CodecException exception(
             List<Letter> letters, String outcome, List<?> decoded, List<byte[]> undecoded) {
         CodecException result = new CodecException(
-                reason(letters) + outcome, letters.get(0).cause().getCause(), decoded, undecoded);
+                reason(letters) + outcome, letters.getFirst().cause().getCause(), decoded, undecoded);
         letters.stream().skip(1).forEach(letter -> result.addSuppressed(letter.cause()));
         return result;
     }

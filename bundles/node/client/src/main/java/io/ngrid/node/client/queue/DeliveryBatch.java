@@ -119,13 +119,13 @@ final class DeliveryBatch<E> {
             return stale;
         }
         if (failures.size() == items.size() && failures.stream().allMatch(NotExecutedException.class::isInstance)) {
-            throw (NotExecutedException) failures.get(0);
+            throw (NotExecutedException) failures.getFirst();
         }
         throw new OutcomeUnknownException(
                 "outcome unknown: the call failed for " + failures.size() + " of " + items.size()
-                        + " deliveries of queue " + items.get(0).own().ref().queue()
+                        + " deliveries of queue " + items.getFirst().own().ref().queue()
                         + "; it is safe to repeat. The first failure was: "
-                        + failures.get(0).getMessage(),
-                failures.get(0));
+                        + failures.getFirst().getMessage(),
+                failures.getFirst());
     }
 }

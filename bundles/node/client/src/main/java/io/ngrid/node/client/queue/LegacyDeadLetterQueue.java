@@ -53,7 +53,7 @@ final class LegacyDeadLetterQueue {
                 break;
             }
             int count = move(sequences, page.bodies().subList(0, sequences.size()));
-            if (count == 0 && isHead(sequences.get(0))) {
+            if (count == 0 && isHead(sequences.getFirst())) {
                 break; // the source queue is full; if the head has changed, another caller moved it first
             }
             moved += count;
@@ -65,7 +65,7 @@ final class LegacyDeadLetterQueue {
     private int move(List<Long> sequences, List<byte[]> bodies) {
         for (int count = bodies.size(); count > 0; count /= 2) {
             Action move =
-                    new QueueAction.Move(name, sequences.get(0), queue, new ArrayList<>(bodies.subList(0, count)));
+                    new QueueAction.Move(name, sequences.getFirst(), queue, new ArrayList<>(bodies.subList(0, count)));
             if (calls.write(move).flag()) {
                 return count;
             }

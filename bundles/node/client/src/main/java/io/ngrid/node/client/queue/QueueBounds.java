@@ -57,6 +57,6 @@ final class QueueBounds {
 
     private long sequence(Query query) {
         List<Long> sequences = calls.read(query).sequences();
-        return sequences.isEmpty() ? NONE : sequences.get(0);
+        return sequences.isEmpty() ? NONE : sequences.getFirst();
     }
 }

@@ -32,7 +32,7 @@ final class QueueIterator<E> implements Iterator<E> {
     }
 
     private long afterPage() {
-        return sequences.get(sequences.size() - 1) + 1;
+        return sequences.getLast() + 1;
     }
 
     @Override

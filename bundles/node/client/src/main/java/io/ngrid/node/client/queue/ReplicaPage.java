@@ -113,8 +113,7 @@ final class ReplicaPage {
         entries.add(new ElementStore.Entry(
                 new ListedElement<>(
                         () -> ((Answer.Listing) (answer == null ? state.query(query) : answer))
-                                .items()
-                                .get(0),
+                                .items().getFirst(),
                         body,
                         BYTES),
                 record != null && record.deadLetter() != null,

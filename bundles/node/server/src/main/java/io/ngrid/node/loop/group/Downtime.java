@@ -37,7 +37,7 @@ record Downtime(Verdict verdict, long measured, long gap) {
      * @param maxNanos {@code downtime.max}
      */
     static Downtime decide(List<ClockReport> quorum, List<ClockReport> all, long timeline, long maxNanos) {
-        ClockReport own = quorum.get(0);
+        ClockReport own = quorum.getFirst();
         long measured = own.measured();
         ClockReport witness = null;
         for (ClockReport report : all) {

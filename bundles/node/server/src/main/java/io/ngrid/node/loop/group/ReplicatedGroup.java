@@ -557,7 +557,7 @@ public final class ReplicatedGroup {
     public LogEntry formationEntry() {
         Configuration formation = state().formation();
         return formation == null
-                ? log.entries(1, 1).get(0)
+                ? log.entries(1, 1).getFirst()
                 : new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, formation.encode());
     }
 

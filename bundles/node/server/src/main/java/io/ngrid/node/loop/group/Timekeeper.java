@@ -202,7 +202,7 @@ public final class Timekeeper {
             }
         }
         List<LogEntry> first = low > high ? List.of() : log.entriesUnlessDamaged(low, 1);
-        return first.isEmpty() ? null : EpochStart.of(first.get(0));
+        return first.isEmpty() ? null : EpochStart.of(first.getFirst());
     }
 
     private void logDecision(Downtime downtime) {

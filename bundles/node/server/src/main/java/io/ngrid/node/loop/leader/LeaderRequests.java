@@ -213,7 +213,7 @@ public final class LeaderRequests {
             writes.write(from, write, state);
         } else if (request instanceof Request.Batch batch) {
             if (batch.command().isExclusive() && admission.tracksExchanges(state)) {
-                writes.write(from, batch.writes().get(0), state);
+                writes.write(from, batch.writes().getFirst(), state);
             } else {
                 writes.write(from, batch, state);
             }

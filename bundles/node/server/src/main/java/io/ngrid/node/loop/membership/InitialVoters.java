@@ -58,7 +58,7 @@ final class InitialVoters {
             return null;
         }
         List<Member> voters = new ArrayList<>(configuration.voters());
-        List<Member> listed = peers.members(voters.get(0));
+        List<Member> listed = peers.members(voters.getFirst());
         voters.addAll(listed);
         boolean valid = !listed.isEmpty()
                 && listed.stream().allMatch(member -> restored || isFresh(member, configuration))

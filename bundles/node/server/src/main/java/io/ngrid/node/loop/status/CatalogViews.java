@@ -226,7 +226,7 @@ final class CatalogViews {
     private static long next(QueueState queue, long now) {
         long next = queue.isFair()
                 ? new Turns().next(queue, now)
-                : queue.inDeliveryOrder(0, 1).get(0);
+                : queue.inDeliveryOrder(0, 1).getFirst();
         return next == Turns.NONE ? -1 : next;
     }
 

@@ -36,7 +36,7 @@ public final class MembershipWarning {
     }
 
     private String singleVoter(Member self, Configuration configuration) {
-        Member voter = configuration.voters().get(0);
+        Member voter = configuration.voters().getFirst();
         List<PeerAddress> unresolved = peers.unresolved();
         List<Member> listed = peers.members(self);
         // With a list, only listed nodes are suggested: any other may be a stray node with a copied file.

@@ -43,11 +43,11 @@ final class QueueRates {
     /** Extends the measurement to a later time. */
     QueueRates until(long nowNanos) {
         List<Interval> next = new ArrayList<>(intervals);
-        if (endNanos - next.get(next.size() - 1).startNanos >= SECOND) {
+        if (endNanos - next.getLast().startNanos >= SECOND) {
             next.add(new Interval(endNanos, OrderedMap.empty()));
         }
-        while (next.size() > 1 && nowNanos - next.get(0).startNanos > WINDOW) {
-            next.remove(0);
+        while (next.size() > 1 && nowNanos - next.getFirst().startNanos > WINDOW) {
+            next.removeFirst();
         }
         return new QueueRates(next, nowNanos);
     }
@@ -55,7 +55,7 @@ final class QueueRates {
     /** Adds traffic that occurred during the latest extension. */
     QueueRates plus(String queue, Traffic more) {
         List<Interval> next = new ArrayList<>(intervals);
-        Interval last = next.remove(next.size() - 1);
+        Interval last = next.removeLast();
         Traffic earlier = last.traffic.get(queue);
         Traffic sum = earlier == null || earlier.created != more.created
                 ? more
@@ -74,7 +74,7 @@ final class QueueRates {
                 taken += traffic.taken;
             }
         }
-        double seconds = (endNanos - intervals.get(0).startNanos) / (double) SECOND;
+        double seconds = (endNanos - intervals.getFirst().startNanos) / (double) SECOND;
         return seconds <= 0 ? new Rate(0, 0) : new Rate(offered / seconds, taken / seconds);
     }
 }

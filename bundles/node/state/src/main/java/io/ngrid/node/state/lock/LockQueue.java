@@ -19,7 +19,7 @@ public record LockQueue(List<String> nodes, long reservedUntil) {
     }
 
     public boolean isTurnOf(String node) {
-        return nodes.isEmpty() || nodes.get(0).equals(node);
+        return nodes.isEmpty() || nodes.getFirst().equals(node);
     }
 
     public LockQueue with(String node) {

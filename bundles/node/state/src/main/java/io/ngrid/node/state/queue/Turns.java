@@ -42,7 +42,7 @@ public final class Turns {
                 return next;
             }
         }
-        return queue.size() == 0 ? NONE : queue.inDeliveryOrder(0, 1).get(0);
+        return queue.size() == 0 ? NONE : queue.inDeliveryOrder(0, 1).getFirst();
     }
 
     /** Ends the turn of an element's key, or of the elements without one. The caller must then remove the element from the ready ones. */
