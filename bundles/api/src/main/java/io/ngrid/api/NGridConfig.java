@@ -392,7 +392,7 @@ public record NGridConfig(
         static long defaultMapsMemory(long heapBytes) {
             long planned = Math.max(heapBytes / 4, (heapBytes - (64L << 20)) / 5 * 3);
             long mebibytes = Math.round(planned / 3.0 * 2 / (1 << 20));
-            return Math.max(1, Math.min(128, mebibytes)) << 20;
+            return Math.clamp(mebibytes, 1, 128) << 20;
         }
 
         /** Sets whether leadership is transferred to a returning node with a higher ID. */

@@ -378,7 +378,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
             return duration.isNegative() ? 0 : duration.compareTo(MAX_TIMEOUT) > 0 ? FOREVER : duration.toNanos();
         }
         long nanos = ((TimeUnit) timeout).toNanos((Long) Objects.requireNonNull(args[index - 1]));
-        return Math.max(0, Math.min(nanos, FOREVER)); // either extreme would overflow the deadline
+        return Math.clamp(nanos, 0, FOREVER); // either extreme would overflow the deadline
     }
 
     /** Returns the arguments with the timeout replaced by the time that remains until the deadline. */

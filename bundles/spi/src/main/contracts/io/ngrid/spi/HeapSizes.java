@@ -18,7 +18,7 @@ public final class HeapSizes {
 
     /** By default, G1 divides the heap into at most 2,048 regions, whose size is a power of two from 1 to 32 MiB. */
     static long regionBytes(long maxHeapBytes) {
-        long wanted = Math.max(1 << 20, Math.min(32 << 20, maxHeapBytes / 2_048));
+        long wanted = Math.clamp(maxHeapBytes / 2_048, 1 << 20, 32 << 20);
         return Long.highestOneBit(2 * wanted - 1);
     }
 }

@@ -49,7 +49,7 @@ public final class RetryDelays {
     }
 
     private static long exponential(long initial, int attempt, long max) {
-        int doublings = Math.min(Math.max(0, attempt - 1), MAX_DOUBLINGS);
+        int doublings = Math.clamp(attempt - 1, 0, MAX_DOUBLINGS);
         return initial > max >> doublings ? max : initial << doublings;
     }
 }

@@ -34,7 +34,7 @@ final class BoundedQueueSerializer extends Serializer<BlockingQueue<Object>> {
     public void write(Kryo kryo, Output output, BlockingQueue<Object> queue) {
         List<Object> elements = List.of(queue.toArray());
         int capacity =
-                (int) Math.min(Integer.MAX_VALUE, Math.max(1L, (long) elements.size() + queue.remainingCapacity()));
+                Math.clamp((long) elements.size() + queue.remainingCapacity(), 1, Integer.MAX_VALUE);
         if (capacity > maxCapacity) {
             throw new UnsupportedValueException("a " + queue.getClass().getName() + " has a capacity of " + capacity
                     + "; allowed: up to " + maxCapacity);

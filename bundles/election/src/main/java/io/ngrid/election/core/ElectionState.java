@@ -308,7 +308,7 @@ final class ElectionState {
      * takes several fsyncs, which matters on slow disks.
      */
     long voteTimeoutNanos() {
-        return timeoutNanos << Math.max(0, Math.min(epochsWithoutLeader - 1, MAX_DOUBLINGS));
+        return timeoutNanos << Math.clamp(epochsWithoutLeader - 1, 0, MAX_DOUBLINGS);
     }
 
     /**

@@ -65,7 +65,7 @@ public final class ParallelTasks<T> {
     /** Runs small tasks, and returns or throws once none is running. After a failure, no further task starts. */
     public static <T> void run(Disk disk, List<T> items, Task<T> task) throws IOException {
         ParallelTasks<T> tasks = new ParallelTasks<>(items, task);
-        disk.runOnThreads(Math.max(1, Math.min(MAX_THREADS, items.size() / TASKS_PER_THREAD)), tasks::work);
+        disk.runOnThreads(Math.clamp(items.size() / TASKS_PER_THREAD, 1, MAX_THREADS), tasks::work);
         tasks.rethrow();
     }
 

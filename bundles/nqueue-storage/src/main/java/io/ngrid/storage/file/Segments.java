@@ -76,7 +76,7 @@ public final class Segments {
      * past the end of the file is written as zeros, because a failed fsync can lose the file length.
      */
     public static void rewrite(DiskFile file, long from, long to) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate((int) Math.max(0, Math.min(CHUNK_BYTES, to - from)));
+        ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(to - from, 0, CHUNK_BYTES));
         for (long offset = from; offset < to; offset += bytes.limit()) {
             bytes.clear().limit((int) Math.min(bytes.capacity(), to - offset));
             file.read(bytes, offset);

@@ -128,7 +128,7 @@ final class EagerFollowerSelector {
 
     /** Returns when batching will be suspended unless the replicated index advances. */
     long deadlineNanos() {
-        long timeoutNanos = Math.max(MIN_TIMEOUT_NANOS, Math.min(4 * averageNanos, MAX_TIMEOUT_NANOS));
+        long timeoutNanos = Math.clamp(4 * averageNanos, MIN_TIMEOUT_NANOS, MAX_TIMEOUT_NANOS);
         return outstanding && !overdue && !selected.isEmpty() ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
     }
 

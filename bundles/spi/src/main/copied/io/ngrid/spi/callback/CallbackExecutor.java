@@ -35,7 +35,7 @@ public final class CallbackExecutor implements AutoCloseable {
 
     static final int MAX_TASKS = 65_536;
     static final long MAX_BYTES =
-            Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 4));
+            Math.clamp(Runtime.getRuntime().maxMemory() / 4, 16 << 20, 64 << 20);
 
     /** Calls that were admitted earlier can add results beyond {@link #MAX_BYTES}. From this size on, they endanger the node. */
     static final long SHED_BYTES = Math.max(MAX_BYTES, Runtime.getRuntime().maxMemory() / 4);

@@ -93,7 +93,7 @@ public final class TaskTimer implements AutoCloseable {
             created.start();
             thread = created;
         }
-        task.dueNanos = System.nanoTime() + Math.max(0, Math.min(delayNanos, MAX_DELAY_NANOS));
+        task.dueNanos = System.nanoTime() + Math.clamp(delayNanos, 0, MAX_DELAY_NANOS);
         tasks.add(task);
         if (tasks.first() == task) {
             notifyAll();

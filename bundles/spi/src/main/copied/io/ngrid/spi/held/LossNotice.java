@@ -79,7 +79,7 @@ final class LossNotice {
             callback.run();
         } catch (Throwable e) {
             boolean first = delaySeconds == 0;
-            delaySeconds = Math.min(Math.max(1, 2 * delaySeconds), MAX_DELAY_SECONDS);
+            delaySeconds = Math.clamp(2 * delaySeconds, 1, MAX_DELAY_SECONDS);
             failedAt = System.nanoTime();
             OutOfMemory.retry(() -> owner.all.retry(this));
             if (first) {

@@ -83,6 +83,6 @@ public final class Lag {
     /** Returns how many more messages may be prefetched. They count towards the backlog, and must leave half of it for new ones. */
     public int room(long prefetchedBytes) {
         long room = (client.config().subscriberBacklogMax() / 2 - prefetchedBytes) / size;
-        return (int) Math.max(prefetchedBytes == 0 ? 1 : 0, Math.min(Integer.MAX_VALUE, room));
+        return Math.clamp(room, prefetchedBytes == 0 ? 1 : 0, Integer.MAX_VALUE);
     }
 }

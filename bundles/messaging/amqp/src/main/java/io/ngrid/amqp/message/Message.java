@@ -181,7 +181,7 @@ public final class Message implements Selectable {
 
     int priority() {
         return header(Section.PRIORITY) instanceof Number priority
-                ? (int) Math.max(0, Math.min(priority.longValue(), OfferOptions.MAX_PRIORITY))
+                ? Math.clamp(priority.longValue(), 0, OfferOptions.MAX_PRIORITY)
                 : OfferOptions.DEFAULT_PRIORITY;
     }
 

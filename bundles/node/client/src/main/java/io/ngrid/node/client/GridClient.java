@@ -38,7 +38,7 @@ public interface GridClient {
 
     /** Maximum total size of the pending calls of a node, apart from receives, settlements and renewals [R7]. */
     long MAX_PENDING_BYTES =
-            Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 4));
+            Math.clamp(Runtime.getRuntime().maxMemory() / 4, 16 << 20, 64 << 20);
 
     /**
      * Proposes an operation. The operations of one thread take effect in call order.

@@ -25,7 +25,7 @@ public final class LatencyRecorder {
     private long sumMicros;
 
     public synchronized void record(long nanos, long nowNanos) {
-        long micros = Math.max(0, Math.min(nanos / 1_000, MAX_MICROS));
+        long micros = Math.clamp(nanos / 1_000, 0, MAX_MICROS);
         long number = Math.floorDiv(nowNanos, SLICE_NANOS);
         int index = Math.floorMod(number, SLICES);
         IntCountsHistogram slice = slices[index];

@@ -66,7 +66,7 @@ final class OutageEvents {
                 returnMillis = 0;
             } else if (!available && !counted && now - sinceMillis >= LOSS_MILLIS) {
                 counted = true;
-                returnMillis = Math.min(MAX_RETURN_MILLIS, Math.max(RETURN_MILLIS, 2 * returnMillis));
+                returnMillis = Math.clamp(2 * returnMillis, RETURN_MILLIS, MAX_RETURN_MILLIS);
             }
         }
 

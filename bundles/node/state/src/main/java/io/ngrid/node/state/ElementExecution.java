@@ -177,7 +177,7 @@ final class ElementExecution implements ElementAction.Handler {
                 || record.deadline() == DeliveryRecord.NO_DEADLINE) {
             return 0;
         }
-        return Math.max(0, Math.min(record.deadline() - execution.now(), DeliveryAction.MAX_DELAY_NANOS));
+        return Math.clamp(record.deadline() - execution.now(), 0, DeliveryAction.MAX_DELAY_NANOS);
     }
 
     @Override

@@ -83,7 +83,7 @@ public record QueueBudget(long bytes, String node) {
     /** How many items of any kind one action of a restore may add, so that the upper bound on its growth rejects nothing that fits. */
     public int itemsPerAction() {
         long largest = itemBytes(Kind.DEAD_LETTER) + itemBytes(Kind.ORDERING_KEY) + itemBytes(Kind.OPTIONS);
-        return (int) Math.max(1, Math.min(RestoreAction.MAX_ITEMS, bytes / 100 / largest));
+        return Math.clamp(bytes / 100 / largest, 1, RestoreAction.MAX_ITEMS);
     }
 
     /** Whether every action with the given growth is admitted. */

@@ -62,7 +62,7 @@ public final class SavedItems {
         return new SavedElement(
                 body,
                 Math.min(record.attempts(), SavedElement.MAX_ATTEMPTS),
-                waits ? Math.max(1, Math.min(record.deadline() - now, DeliveryAction.MAX_DELAY_NANOS)) : 0,
+                waits ? Math.clamp(record.deadline() - now, 1, DeliveryAction.MAX_DELAY_NANOS) : 0,
                 retry,
                 record.ttlExempt() ? RestoreAction.NO_TTL : ttl,
                 record.node(),
@@ -135,7 +135,7 @@ public final class SavedItems {
             long end = entry.getValue().deadline();
             long ttl = end == StoredValue.NO_DEADLINE
                     ? permanent
-                    : Math.max(1, Math.min(end - state.time(), DeliveryAction.MAX_DELAY_NANOS));
+                    : Math.clamp(end - state.time(), 1, DeliveryAction.MAX_DELAY_NANOS);
             to.accept(new SavedEntry(entry.getKey().bytes(), entry.getValue().value(), ttl));
         });
     }

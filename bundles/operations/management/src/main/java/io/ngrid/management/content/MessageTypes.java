@@ -124,7 +124,7 @@ record MessageTypes(String message, Map<String, String> properties) {
     }
 
     private static ByteBuffer take(ByteBuffer in, long length) {
-        ByteBuffer part = in.slice(in.position(), (int) Math.max(-1, Math.min(length, Integer.MAX_VALUE)));
+        ByteBuffer part = in.slice(in.position(), Math.clamp(length, -1, Integer.MAX_VALUE));
         in.position(in.position() + part.limit());
         return part;
     }

@@ -16,7 +16,7 @@ final class Waits {
     private Waits() {}
 
     static long deadline(long nanos) {
-        return System.nanoTime() + Math.max(0, Math.min(nanos, FOREVER));
+        return System.nanoTime() + Math.clamp(nanos, 0, FOREVER);
     }
 
     /** Waits for a future to complete in any way. */

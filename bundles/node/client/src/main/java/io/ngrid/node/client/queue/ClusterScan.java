@@ -64,7 +64,7 @@ class ClusterScan<E> implements QueueScan<E> {
         if (max < 1 || max > QueueAdmin.MAX_PAGE) {
             throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + QueueAdmin.MAX_PAGE);
         }
-        return new Call(max, Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(wait), MAX_WAIT_NANOS))).start();
+        return new Call(max, Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, MAX_WAIT_NANOS)).start();
     }
 
     @Override

@@ -39,7 +39,7 @@ final class QueueDrain<E> {
         void onPolled(List<byte[]> bodies) {
             int largest = bodies.stream().mapToInt(body -> body.length).max().orElse(0);
             long wanted = Math.min(TARGET_BYTES / Math.max(1, largest), Math.max(next, MAX_GROWTH * bodies.size()));
-            next = (int) Math.max(1, Math.min(BATCH, wanted));
+            next = Math.clamp(wanted, 1, BATCH);
         }
     }
 

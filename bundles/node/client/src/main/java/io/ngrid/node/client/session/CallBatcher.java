@@ -157,7 +157,7 @@ final class CallBatcher {
             holdStartNanos = now;
         }
         boolean awaitsResponses = !incomplete && inFlight > 0 && now - cooldownEndNanos >= 0;
-        long maxHoldNanos = Math.max(MIN_HOLD_NANOS, Math.min(2 * latencyNanos, MAX_HOLD_NANOS));
+        long maxHoldNanos = Math.clamp(2 * latencyNanos, MIN_HOLD_NANOS, MAX_HOLD_NANOS);
         if (incomplete) {
             holdEndNanos = holdStartNanos + MIN_HOLD_NANOS;
         } else if (awaitsResponses) {

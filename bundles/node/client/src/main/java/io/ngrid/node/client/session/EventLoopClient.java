@@ -475,6 +475,6 @@ public final class EventLoopClient implements GridClient {
     }
 
     private static long clamp(long nanos) {
-        return Math.max(0, Math.min(nanos, MAX_NANOS));
+        return Math.clamp(nanos, 0, MAX_NANOS);
     }
 }

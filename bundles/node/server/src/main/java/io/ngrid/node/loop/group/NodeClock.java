@@ -49,7 +49,7 @@ final class NodeClock {
     }
 
     ClockReport report(long lastEpoch, long measured, long now, long wallMillis) {
-        long byWall = Math.max(0, Math.min(wallMillis - wallOffsetMillis, ClockReport.MAX_TIME / MILLI)) * MILLI;
+        long byWall = Math.clamp(wallMillis - wallOffsetMillis, 0, ClockReport.MAX_TIME / MILLI) * MILLI;
         long estimate = running ? extrapolated(now) : byWall;
         return new ClockReport(lastEpoch, measured, syncedEpoch, timeline, syncedEpoch == 0 ? 0 : estimate, running);
     }
