@@ -527,8 +527,7 @@ final class Execution implements Action.Executor {
                 outcome = new Outcome.Executed(amended);
             }
         } else if (command.action() instanceof ElementAction.ReturnPolled returned
-                && outcome instanceof Outcome.Executed stored
-                && stored.result() instanceof Result.Polled polled) {
+                && outcome instanceof Outcome.Executed(Result.Polled polled)) {
             Result empty = PolledElements.returnAll(this, polled, returned);
             session = session.amended(command.sequence(), empty);
             outcome = new Outcome.Executed(empty);

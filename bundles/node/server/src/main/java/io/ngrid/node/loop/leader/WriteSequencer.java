@@ -133,7 +133,7 @@ final class WriteSequencer {
             long size = step instanceof Command.Single single
                     ? resultSizes.expected(state, single.action(), largestPut)
                     : 0;
-            if (step instanceof Command.Single single && single.action() instanceof MapAction.Put put) {
+            if (step instanceof Command.Single(MapAction.Put put)) {
                 largestPut = Math.max(largestPut, put.value().length);
             }
             if (!results.tryAdd(sequence, size, command.floor(), command.closed())) {
