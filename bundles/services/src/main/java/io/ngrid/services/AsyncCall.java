@@ -86,7 +86,7 @@ final class AsyncCall {
         }
         result.attempt(() -> {
             CompletableFuture<@Nullable Object> future = call(node);
-            var unused = future.whenComplete((value, error) -> onCompletion(node, value, error));
+            var _ = future.whenComplete((value, error) -> onCompletion(node, value, error));
             return future;
         });
     }

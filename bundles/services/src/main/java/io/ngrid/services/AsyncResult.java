@@ -69,7 +69,7 @@ final class AsyncResult extends CompletableFuture<@Nullable Object> {
     @Override
     public CompletableFuture<@Nullable Object> completeAsync(
             Supplier<? extends @Nullable Object> supplier, Executor executor) {
-        var unused = supplyAsync(supplier, executor)
+        var _ = supplyAsync(supplier, executor)
                 .handle((value, error) -> error == null ? complete(value) : completeExceptionally(error));
         return this;
     }
@@ -86,7 +86,7 @@ final class AsyncResult extends CompletableFuture<@Nullable Object> {
         }
         if (!current.isDone()) { // submission can block, and the JDK has only one thread for all timeouts
             if (retry) {
-                var unused = current.thenRun(() -> finish(onNode, locally, true));
+                var _ = current.thenRun(() -> finish(onNode, locally, true));
             }
             return false;
         }

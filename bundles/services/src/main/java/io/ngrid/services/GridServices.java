@@ -233,7 +233,7 @@ public final class GridServices {
                 Set<String> visitedTopics = topics.refresh(context, nodes);
                 visitedTopics.forEach(queues::invalidateSubscribers);
                 Set<String> visitedQueues = queues.refresh(context, nodes);
-                var unused = maps.refresh(context, nodes);
+                var _ = maps.refresh(context, nodes);
                 subscribers.stream()
                         .filter(subscriber -> wakesAll || subscriber.dependsOn(visitedTopics, visitedQueues))
                         .forEach(TopicConsumer::wakeUp);

@@ -134,7 +134,7 @@ final class ListenerSubscription {
             current = current != null ? current : handler().topicSubscriptions().durable(queue.name());
             durable = current;
         } else if (stored == null) {
-            var unused = current.sizeAsLong(); // fails if it was deleted, which this node's list cannot prove
+            var _ = current.sizeAsLong(); // fails if it was deleted, which this node's list cannot prove
         }
         declareFilter(node, queue.name());
         return current;
@@ -171,7 +171,7 @@ final class ListenerSubscription {
         ((BundleAware) node).ensureSubscription(ObjectKind.QUEUE.stored(settings.with(subscribed)));
         declareFilter(node, queue.name());
         // A first call waits for the declaration, so that the filter applies before the listener counts as subscribed.
-        var unused = node.queue(QueueSettings.of(queue.name(), settings.codec()), Codecs.bytes())
+        var _ = node.queue(QueueSettings.of(queue.name(), settings.codec()), Codecs.bytes())
                 .sizeAsLong();
         CurrentNode.awaitCatalog(node);
         queue.refreshFrom(node);

@@ -282,8 +282,8 @@ abstract class ObjectKind<S> {
         void create(NGridNode node, TopicSettings settings) {
             // Preparing a part checks the feature level. A read creates the topic and, unlike createTopic, respects a
             // deletion.
-            var unusedPart = node.topic(stored(settings), Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
-            var unused =
+            var _ = node.topic(stored(settings), Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
+            var _ =
                     node.queue(Topics.asQueue(stored(settings)), Codecs.bytes()).sizeAsLong();
         }
     }

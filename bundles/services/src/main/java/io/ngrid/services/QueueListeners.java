@@ -141,7 +141,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
             Map<String, Object> properties = FrameworkUtil.asMap(reference.getProperties());
             ListenerSettings settings = ListenerSettings.of(properties, source);
-            var unused =
+            var _ =
                     BatchLimits.of(settings.consumer(), running.listener, source); // the consumer may start only later
             running.source = source;
             running.properties.set(null);
@@ -250,7 +250,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
 
     private void consume(Running running, ListenerSettings settings, ClientBundle client) {
         String queue = Objects.requireNonNull(settings.queue());
-        var unused = replace(running, settings, () -> {
+        var _ = replace(running, settings, () -> {
             running.pending = () -> {
                 LOG.info(
                         "queue={} listener={} bundle=\"{}\" concurrency={}",

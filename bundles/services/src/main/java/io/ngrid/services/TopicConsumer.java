@@ -102,7 +102,7 @@ final class TopicConsumer implements QueueConsumer {
         NGridNode node = grid.nodes().get();
         try {
             if (node != null && node.canServe()) {
-                var unused = firstAttempt.await(grid.nodes().operationTimeoutNanos(), TimeUnit.NANOSECONDS);
+                var _ = firstAttempt.await(grid.nodes().operationTimeoutNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -149,7 +149,7 @@ final class TopicConsumer implements QueueConsumer {
                 } else if (subscribed) {
                     wakeUps.acquire();
                 } else {
-                    var unused = wakeUps.tryAcquire(retrySeconds, TimeUnit.SECONDS);
+                    var _ = wakeUps.tryAcquire(retrySeconds, TimeUnit.SECONDS);
                 }
             } catch (InterruptedException e) {
                 // the listener may have set the flag, so only closing ends the thread

@@ -248,7 +248,7 @@ final class NettyTransport implements Transport {
             shortages.warn("accept a connection", cause, FILE_LIMIT);
             ChannelConfig server = context.channel().config();
             server.setAutoRead(false);
-            var unused = context.executor()
+            var _ = context.executor()
                     .schedule(() -> server.setAutoRead(true), timing.tickNanos(), TimeUnit.NANOSECONDS);
         }
     }
@@ -271,7 +271,7 @@ final class NettyTransport implements Transport {
 
     /** Looks a host up, and continues on the I/O thread. */
     private void resolve(Running run, String host, BiConsumer<List<InetAddress>, @Nullable Throwable> next) {
-        var unused = run.lookup().resolve(host).whenComplete((addresses, failure) -> {
+        var _ = run.lookup().resolve(host).whenComplete((addresses, failure) -> {
             try {
                 run.loop().execute(guarded(() -> next.accept(addresses, failure)));
             } catch (Error e) { // the future would swallow it

@@ -61,7 +61,7 @@ record Acknowledgements<E>(DeliverySettler settler, Redeliveries<E> redeliveries
         }
         return () -> {
             try {
-                var unused = together.await(); // a step of acknowledgements is applied, or throws
+                var _ = together.await(); // a step of acknowledgements is applied, or throws
             } catch (RuntimeException e) {
                 startEach(plain, e instanceof OutcomeUnknownException).run();
             }

@@ -75,7 +75,7 @@ public final class BundleWrites {
         }
         CompletableFuture<Boolean> effect = new CompletableFuture<>();
         pending.put(effect, period);
-        var unused = write.whenComplete((result, error) -> {
+        var _ = write.whenComplete((result, error) -> {
             boolean possible = !(unwrapped(error) instanceof NotExecutedException);
             if (possible) {
                 mayHaveApplied(period);

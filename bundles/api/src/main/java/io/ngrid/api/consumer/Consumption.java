@@ -280,7 +280,7 @@ public final class Consumption<E> implements QueueConsumer {
 
     /** Runs an action once the consumer is closed and no longer holds any element. */
     void onTermination(Runnable action) {
-        var unused = terminated.thenRun(action);
+        var _ = terminated.thenRun(action);
     }
 
     /** Stops receiving and releases the elements that no listener has started. Running listeners continue. */

@@ -98,7 +98,7 @@ final class LeaseKeeper<E> {
         CompletableFuture<?> release =
                 started != null ? started : entry.delivery().releaseAsync();
         releasing.put(entry, release);
-        var unused = release.whenComplete((done, error) -> {
+        var _ = release.whenComplete((done, error) -> {
             releasing.remove(entry);
             Throwable cause = error == null ? null : cause(error);
             if (cause instanceof NotExecutedException || cause instanceof OutcomeUnknownException) {
@@ -174,7 +174,7 @@ final class LeaseKeeper<E> {
         for (HeldDelivery<E> entry : kept) {
             if (due && entry.timer().isDue(nowNanos + interval / 2)) { // early, to share the batch
                 try {
-                    var unused = entry.timer().renew(nowNanos, () -> extend(entry, nowNanos));
+                    var _ = entry.timer().renew(nowNanos, () -> extend(entry, nowNanos));
                 } catch (RuntimeException e) { // an application's wrapper must not prevent the other renewals
                     LOG.debug("queue={} {}: cannot extend the lease; retrying", queue, entry, Printable.trace(e));
                 }

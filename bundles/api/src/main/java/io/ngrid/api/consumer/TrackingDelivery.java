@@ -265,7 +265,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     }
 
     private void startCommittedAck() {
-        var unused = startAck().whenComplete((done, failure) -> {
+        var _ = startAck().whenComplete((done, failure) -> {
             if (failure != null) {
                 logFailedAck(failure);
             }
@@ -284,7 +284,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     private void ackNow() {
         settle(() -> {
-            var unused = acknowledge(List.of(), () -> {
+            var _ = acknowledge(List.of(), () -> {
                 delivery.ack();
                 return AtomicResult.DONE;
             });
@@ -305,7 +305,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         }
         int earlier = added == null ? 0 : added.parts().size();
         added = AddedParts.append(added, parts);
-        var unused = transactions.record(outermost -> restore(false, earlier, outermost));
+        var _ = transactions.record(outermost -> restore(false, earlier, outermost));
     }
 
     private @Nullable String obstacleToAddedParts() {

@@ -114,7 +114,7 @@ final class ClusteredRoutes {
      */
     void awaitAdditions() {
         try {
-            var unused = camel.getClass().getMethod("getRouteDefinitions").invoke(camel);
+            var _ = camel.getClass().getMethod("getRouteDefinitions").invoke(camel);
         } catch (ReflectiveOperationException e) {
             // A context without definitions cannot add routes.
         }

@@ -132,7 +132,7 @@ final class Handover {
         List<AtomicPart> parts = new ArrayList<>(selected.size() + 2);
         for (Row row : selected) {
             try {
-                var unused = Selection.literal(row.destination()); // a refusal may put it into a query
+                var _ = Selection.literal(row.destination()); // a refusal may put it into a query
                 creations.complete(row.destination());
                 parts.add(RowContent.decode(row.destination(), row.content()));
             } catch (RuntimeException e) {

@@ -247,7 +247,7 @@ final class OutboxTable {
 
     /** Shows operators why a row waits, unless it is locked. */
     void describe(Row row, String reason) throws SQLException {
-        var unused = update(row, reason, "");
+        var _ = update(row, reason, "");
     }
 
     /** An operator who deletes the row holds its lock until the commit, for which the other rows must not wait. */

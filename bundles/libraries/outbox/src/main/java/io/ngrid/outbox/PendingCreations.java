@@ -29,7 +29,7 @@ final class PendingCreations {
     void complete(String destination) {
         Supplier<AtomicPart> encoder = encoders.get(destination);
         if (encoder != null) {
-            var unused = encoder.get();
+            var _ = encoder.get();
             if (isConfirmed(destination)) {
                 encoders.remove(destination, encoder);
             }

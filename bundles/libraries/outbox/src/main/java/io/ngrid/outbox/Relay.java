@@ -146,7 +146,7 @@ final class Relay {
         if ((isTooLarge || refused.cause() == Handover.Cause.ROW) && markRefused(row, reason)) {
             return;
         }
-        var unused = Selection.literal(row.destination()); // a lane would break every query
+        var _ = Selection.literal(row.destination()); // a lane would break every query
         if (lane(row.destination(), now).pause(reason, lanes.size(), System.nanoTime())) {
             table.describe(row, reason);
         }

@@ -162,7 +162,7 @@ final class RelayThread {
         if (start - totalsDueNanos >= 0) {
             totals = table.totals(handover.knownRows());
             reportAbsent(totals.absentCluster());
-            var unused = handover.identity();
+            var _ = handover.identity();
             totalsDueNanos = start + Math.max(MAX_POLL_NANOS, TOTALS_INTERVAL_FACTOR * (System.nanoTime() - start));
             if (totals.refused() > 0) {
                 relay.checkRetries();
@@ -199,7 +199,7 @@ final class RelayThread {
             if (remaining <= 0) {
                 return;
             }
-            var unused = park(remaining);
+            var _ = park(remaining);
         }
     }
 
@@ -227,7 +227,7 @@ final class RelayThread {
     private void finish() {
         try {
             if (loggedType == null && node.canServe() && isReady() && table.hasRows()) {
-                var unused = relay.sendOrdinary();
+                var _ = relay.sendOrdinary();
                 handover.deleteSent();
             }
         } catch (SQLException | RuntimeException e) {

@@ -142,7 +142,7 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
         S stored = stored();
         if (declaring instanceof BundleAware aware) {
             List<String> keys = section.readFile(table::keysIn);
-            var unused = aware.declare(stored, keys, "properties", "the configuration of " + section);
+            var _ = aware.declare(stored, keys, "properties", "the configuration of " + section);
         }
         NGridNode node = opener(declaring);
         if (stored instanceof QueueSettings queue) {
@@ -161,7 +161,7 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
             node.queue(queue, Codecs.bytes()).sizeAsLong();
         } else if (stored instanceof TopicSettings topic) {
             // Preparing a part checks the feature level.
-            var unused = node.topic(topic, Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
+            var _ = node.topic(topic, Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
             node.queue(Topics.asQueue(topic), Codecs.bytes()).sizeAsLong();
         } else {
             node.map((MapSettings) stored, Codecs.bytes(), Codecs.bytes()).sizeAsLong();

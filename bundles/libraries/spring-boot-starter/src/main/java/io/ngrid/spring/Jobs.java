@@ -103,7 +103,7 @@ final class Jobs {
     private QueueListener<Object> listener(Section section, ListenerSettings settings) {
         QueueListener<?> bean = bean(section, QueueListener.class);
         requireSynchronous(section, AopProxyUtils.ultimateTargetClass(bean));
-        var unused = BatchLimits.of(settings.consumer(), bean, section.toString()); // the worker starts only later
+        var _ = BatchLimits.of(settings.consumer(), bean, section.toString()); // the worker starts only later
         return advised(bean);
     }
 

@@ -53,7 +53,7 @@ public final class NGridNodeAutoConfiguration {
     }
 
     private static void configure(NGridConfig.Builder config, Environment environment, Predicate<String> applies) {
-        var unused = new GridProperties(environment).checked().node().readFile(file -> read(file, config, applies));
+        var _ = new GridProperties(environment).checked().node().readFile(file -> read(file, config, applies));
     }
 
     private static NGridConfig.Builder read(ConfigFile file, NGridConfig.Builder config, Predicate<String> applies) {

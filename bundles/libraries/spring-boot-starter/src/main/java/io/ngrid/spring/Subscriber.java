@@ -55,13 +55,13 @@ record Subscriber(
             QueueSettings subscribed = QueueSettings.of(queue, codec.name())
                     .with(DeliverySettings.UNSET.withTopic(topic.name()).withFilter(filter));
             aware.ensureSubscription(subscribed);
-            var unused = aware.declare(
+            var _ = aware.declare(
                     subscribed,
                     filter == null ? List.of() : List.of("filter"),
                     section.toString(),
                     "the configuration of " + section);
             DistributedQueue<?> handle = node.queue(queue, codec);
-            var unusedSize = handle.sizeAsLong(); // a first call waits for the declaration
+            var _ = handle.sizeAsLong(); // a first call waits for the declaration
             return handle;
         }
         node.catchUp();

@@ -14,7 +14,7 @@ final class TransactionManagers implements BeanPostProcessor {
     TransactionManagers() {
         // The transaction of a manager that is no bean is noticed when the listener uses its delivery.
         ListenerTransactions.setProbe(() -> {
-            var unused = TransactionWatch.current(false);
+            var _ = TransactionWatch.current(false);
         });
     }
 
@@ -32,7 +32,7 @@ final class TransactionManagers implements BeanPostProcessor {
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             if (failure == null) {
-                var unused = TransactionWatch.current(true);
+                var _ = TransactionWatch.current(true);
             }
         }
     }

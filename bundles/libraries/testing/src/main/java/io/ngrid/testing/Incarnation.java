@@ -78,7 +78,7 @@ final class Incarnation {
         client = internals.client();
         try {
             sync();
-            var unused = ((NodeView) node()).statusNow(); // publishes the state that node().state() reports
+            var _ = ((NodeView) node()).statusNow(); // publishes the state that node().state() reports
         } catch (RuntimeException | Error e) {
             node().close();
             throw e;
@@ -308,6 +308,6 @@ final class Incarnation {
     }
 
     private void write(Action action) {
-        var unused = ClusterCalls.write(client, action, TIMEOUT_NANOS);
+        var _ = ClusterCalls.write(client, action, TIMEOUT_NANOS);
     }
 }

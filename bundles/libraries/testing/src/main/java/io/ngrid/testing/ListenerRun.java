@@ -123,7 +123,7 @@ final class ListenerRun<E> {
     }
 
     void untilIdle() {
-        var unused = queue.size(); // creates the queue, or reports why it cannot be opened
+        var _ = queue.size(); // creates the queue, or reports why it cannot be opened
         long earlierReceipts = queueIn(node.sync()).totals().receipts();
         long earlierProbes = failedDecodeProbes();
         try (QueueConsumer consumer = queue.consume(settings, observed())) {

@@ -127,7 +127,7 @@ final class Reopening implements InvocationHandler {
         }
         boolean isTopic = method.getReturnType() == DistributedTopic.class;
         Reopening handle = new Reopening(current, entries, again, isTopic ? (Codec<?>) arguments[1] : null);
-        var unused = handle.target(); // the call has its effect, or fails, now
+        var _ = handle.target(); // the call has its effect, or fails, now
         Object opened = handle.as(method.getReturnType());
         return isMapView ? views.computeIfAbsent(method, view -> opened) : opened;
     }

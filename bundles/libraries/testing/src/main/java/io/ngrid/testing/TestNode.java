@@ -164,7 +164,7 @@ public final class TestNode implements AutoCloseable {
 
     /** Otherwise the first call on any handle would create the queue, with the settings of that handle. */
     private static <E> DistributedQueue<E> created(DistributedQueue<E> queue) {
-        var unused = queue.size();
+        var _ = queue.size();
         return queue;
     }
 
@@ -176,7 +176,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static <K, V> DistributedMap<K, V> created(DistributedMap<K, V> map) {
-        var unused = map.size();
+        var _ = map.size();
         return map;
     }
 
@@ -191,7 +191,7 @@ public final class TestNode implements AutoCloseable {
      */
     public <T> T connectionFactory(Class<T> type) {
         synchronized (lifecycle) {
-            var unused = open();
+            var _ = open();
             try {
                 Constructor<? extends T> factory = Class.forName(
                                 "io.ngrid.jms.client.NGridConnectionFactory", true, type.getClassLoader())

@@ -109,7 +109,7 @@ final class ConfiguredFactory {
                 ? null
                 : rival.file() + " already uses the name " + wantedName() + "; change the key " + JmsSettings.NAME_KEY;
         if (wanted != null && logins != null && (rival != null || !tryToApply(wanted, logins)) && applied != null) {
-            var unused = tryToApply(applied, logins);
+            var _ = tryToApply(applied, logins);
         }
     }
 

@@ -243,7 +243,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
         CompletableFuture<GridClient.WriteResult> call = client().calls().awaitTurn(queue, first);
         CompletableFuture<Turn> turn = onCallbackThread(call)
                 .thenApply(result -> new Woken(call, Math.max(1, applied().roomCount(queue))));
-        var unused = turn.whenComplete((result, error) -> client().calls().withdraw(call));
+        var _ = turn.whenComplete((result, error) -> client().calls().withdraw(call));
         return turn;
     }
 
@@ -251,7 +251,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     public CompletableFuture<Boolean> awaitFollowing(String queue, List<DeliveryId> held, CompletionStage<?> stop) {
         CompletableFuture<Boolean> watch = FollowerWatch.start(client().calls(), queue, held, stop, parts.timeoutNanos);
         CompletableFuture<Boolean> found = onCallbackThread(watch);
-        var unused = found.whenComplete((result, error) -> watch.cancel(false));
+        var _ = found.whenComplete((result, error) -> watch.cancel(false));
         return found;
     }
 

@@ -460,7 +460,7 @@ class NodeHandle implements NGridNode, GatewayHost {
 
         @Override
         public void requireTrusted() {
-            var unused = trusted();
+            var _ = trusted();
         }
 
         @Override

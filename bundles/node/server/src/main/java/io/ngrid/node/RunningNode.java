@@ -352,7 +352,7 @@ final class RunningNode extends NodeHandle
 
     @Override
     public void awaitCatalog() {
-        var unused = statusNow();
+        var _ = statusNow();
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class VoteFile implements VoteStore, AutoCloseable {
         String path = Segments.path(group, NAME);
         ByteBuffer in = ByteBuffer.wrap(SlotFile.read(disk, path, MAGIC, SLOT_BYTES));
         return StorageFailures.decode(path, () -> {
-            var unused = decode(in);
+            var _ = decode(in);
             return decodeHistory(in);
         });
     }

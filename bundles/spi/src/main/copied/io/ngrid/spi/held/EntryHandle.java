@@ -198,7 +198,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
     }
 
     private boolean write(EntryLeases node, byte[] value) {
-        var unused = node.awaitClusterId();
+        var _ = node.awaitClusterId();
         Put put;
         SharedLease by;
         synchronized (this) {
@@ -231,7 +231,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
             publish();
         }
         if (version != 0) {
-            var unused = all.add(this); // a renewal must list the new version
+            var _ = all.add(this); // a renewal must list the new version
         }
     }
 
@@ -276,7 +276,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
                 synchronized (this) {
                     latest = state.unwrittenValue();
                 }
-                var unused = latest != null && write(latest);
+                var _ = latest != null && write(latest);
             }
         } catch (RuntimeException e) {
             logFailure(e);
@@ -298,7 +298,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
         } catch (RuntimeException e) {
             write = CompletableFuture.failedFuture(e);
         }
-        var unused = write.whenComplete((version, error) -> {
+        var _ = write.whenComplete((version, error) -> {
             try {
                 if (error == null) {
                     written(put, version, by);
@@ -409,7 +409,7 @@ final class EntryHandle<V> implements HeldEntry<V> {
     }
 
     private void track(CompletableFuture<?> removal) {
-        var unused = removal.whenComplete((result, error) -> {
+        var _ = removal.whenComplete((result, error) -> {
             synchronized (this) {
                 state.removalEnded(error == null);
                 publish();

@@ -82,7 +82,7 @@ public final class EntryOwner {
     /** A part that is made without a cluster neither creates its map nor has its final bytes. A read creates the map. */
     private void create(DistributedMap<?, ?> map) {
         if (created.get() != map) {
-            var unused = map.sizeAsLong();
+            var _ = map.sizeAsLong();
             created = new WeakReference<>(map);
         }
     }

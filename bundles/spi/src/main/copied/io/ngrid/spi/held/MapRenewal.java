@@ -63,7 +63,7 @@ final class MapRenewal {
             long shortest = recomputeShortestLease();
             // A longer lease is left out if the next round is early enough for it.
             BiPredicate<Long, Long> due = (age, lease) -> age >= (lease - shortest) / LeaseTimer.RENEWALS_PER_LEASE;
-            var unused = rounds.renew(now, () -> renew(node, due, 0));
+            var _ = rounds.renew(now, () -> renew(node, due, 0));
         }
         if (timedOut) { // all its entries are lost at once, which must be reported before the outage ends
             unchecked = entries.iterator();

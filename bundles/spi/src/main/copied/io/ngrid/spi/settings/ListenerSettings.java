@@ -167,7 +167,7 @@ public record ListenerSettings(
         String subscription =
                 properties.read(SUBSCRIPTION, Settings.name("subscription").map(name -> {
                     if (topic != null) {
-                        var unused = Topics.queueName(topic, name); // checks the total length
+                        var _ = Topics.queueName(topic, name); // checks the total length
                     }
                     return name;
                 }));

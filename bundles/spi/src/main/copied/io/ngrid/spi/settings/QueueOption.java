@@ -56,7 +56,7 @@ public final class QueueOption<T> {
     /** Returns a copy of the settings with another value, or without one. Throws a {@link SettingException} if it is invalid. */
     public DeliverySettings with(DeliverySettings settings, @Nullable T value) {
         DeliverySettings changed = settings.withOption(key(), value == null ? null : setting.format(value));
-        var unused = get(changed); // the values of an import have passed no parser
+        var _ = get(changed); // the values of an import have passed no parser
         return changed;
     }
 }

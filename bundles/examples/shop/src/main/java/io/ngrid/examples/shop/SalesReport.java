@@ -33,7 +33,7 @@ public final class SalesReport implements ClusterSingleton {
         ScheduledExecutorService started =
                 Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "ngrid-example-report"));
         timer = started;
-        var unused = started.scheduleAtFixedRate(this::report, 1, 1, TimeUnit.MINUTES);
+        var _ = started.scheduleAtFixedRate(this::report, 1, 1, TimeUnit.MINUTES);
     }
 
     private void report() {

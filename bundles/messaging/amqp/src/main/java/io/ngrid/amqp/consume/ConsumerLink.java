@@ -36,7 +36,7 @@ public final class ConsumerLink implements LinkHandler {
     public static LinkHandler open(
             Client client, Grid grid, Destinations destinations, Transactions transactions, Sender link) {
         ConsumerLink handler = new ConsumerLink(client, destinations, link);
-        var unused = destinations
+        var _ = destinations
                 .source(link)
                 .whenComplete((feed, failure) -> client.loop(link).execute(() -> {
                     if (handler.closed || !client.isOpen()) {
@@ -69,7 +69,7 @@ public final class ConsumerLink implements LinkHandler {
         if (leasesEnded.isDone() || remains) {
             return destinations.release(link, end).thenApply(ignored -> true);
         }
-        var unused = leasesEnded.thenComposeAsync(ignored -> destinations.release(link, end), client.loop());
+        var _ = leasesEnded.thenComposeAsync(ignored -> destinations.release(link, end), client.loop());
         return CompletableFuture.completedFuture(true);
     }
 

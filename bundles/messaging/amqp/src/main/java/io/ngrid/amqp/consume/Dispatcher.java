@@ -234,7 +234,7 @@ final class Dispatcher {
             // A drain must see the messages that acknowledgements have freed in their groups.
             CompletableFuture<?> earlier = link.isDraining() ? settler.all() : settler.returns();
             reading = earlier.isDone() ? startRead(follows, busy) : earlier;
-            var unused = reading.whenComplete((ignored, failure) -> wake());
+            var _ = reading.whenComplete((ignored, failure) -> wake());
         }
     }
 
@@ -415,7 +415,7 @@ final class Dispatcher {
         }
         problem = String.valueOf(cause.getMessage());
         CompletableFuture<@Nullable Void> pause = new CompletableFuture<>();
-        var unused = client.loop().schedule(RETRY, () -> pause.complete(null));
+        var _ = client.loop().schedule(RETRY, () -> pause.complete(null));
         return feed.verify().exceptionallyCompose(Dispatcher::onlyRefusal).thenCompose(ignored -> pause);
     }
 
@@ -479,7 +479,7 @@ final class Dispatcher {
     }
 
     private void giveBack(ReadResult.Item item, Lease lease, Set<String> returnedGroups) {
-        var unused = settler.release(lease);
+        var _ = settler.release(lease);
         if (lease.group != null) {
             returnedGroups.add(lease.group);
             if (item.fate() == ReadResult.Fate.RELEASE) {

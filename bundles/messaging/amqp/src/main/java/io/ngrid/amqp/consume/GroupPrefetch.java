@@ -48,7 +48,7 @@ final class GroupPrefetch {
         cancel();
         CompletableFuture<?> started = awaitFollower.get();
         watch = started;
-        var unused = started.whenCompleteAsync(
+        var _ = started.whenCompleteAsync(
                 (found, failure) -> {
                     if (started.equals(watch)) {
                         watch = null;

@@ -57,7 +57,7 @@ final class IdleDrain {
                 && (drainedNanos == null || loop.nanoTime() - drainedNanos >= MIN_PAUSE.toNanos());
         caughtUp = isIdle ? grid.sharedCatchUp() : null;
         if (caughtUp != null) {
-            var unused = caughtUp.whenComplete((node, failure) -> onCaughtUp.run());
+            var _ = caughtUp.whenComplete((node, failure) -> onCaughtUp.run());
         }
     }
 

@@ -291,7 +291,7 @@ final class Leases implements PrefetchWindow.Held {
                 onRevoked.run();
             });
         }
-        var unused = timer.renew(
+        var _ = timer.renew(
                         client.loop().nanoTime(),
                         () -> grid.renew(node -> extend(node, all)).thenAcceptAsync(this::renewed, client.loop()))
                 .whenCompleteAsync((ignored, failure) -> scheduleRenewal(), client.loop());

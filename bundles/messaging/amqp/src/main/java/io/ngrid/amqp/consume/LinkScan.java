@@ -40,7 +40,7 @@ final class LinkScan {
     static CompletableFuture<List<QueueElement<byte[]>>> await(
             QueueScan<byte[]> scan, int max, Duration wait, CompletableFuture<?> stop) {
         CompletableFuture<List<QueueElement<byte[]>>> next = scan.nextAsync(max, wait);
-        var unused = stop.thenRun(() -> next.cancel(false));
+        var _ = stop.thenRun(() -> next.cancel(false));
         return next.exceptionallyCompose(
                 failure -> next.isCancelled() ? CompletableFuture.completedFuture(List.of()) : next);
     }

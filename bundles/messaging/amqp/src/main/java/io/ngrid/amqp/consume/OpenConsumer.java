@@ -154,7 +154,7 @@ final class OpenConsumer {
             // The client has not decided again, so the rollback takes effect once it settles.
             if (delivery.isRemotelySettled()) {
                 lease.withClient = false;
-                var unused = outcomes.rollBack(lease, Work.Cause.FAILURE);
+                var _ = outcomes.rollBack(lease, Work.Cause.FAILURE);
             }
         } else if (lease != null && lease.withClient) {
             decide(delivery, lease, Objects.requireNonNullElse(outcome, defaultOutcome));
@@ -200,7 +200,7 @@ final class OpenConsumer {
             if (delivery.isRemotelySettled() && outcome instanceof Accepted) {
                 settler.ackWithNext(lease);
             } else if (!delivery.isRemotelySettled() || !applyForJms(lease, outcome, wasTaken)) {
-                var unused = outcomes.apply(lease, outcome).thenAccept(confirm);
+                var _ = outcomes.apply(lease, outcome).thenAccept(confirm);
             }
             outcomes.returnDeferred();
         } else {

@@ -68,7 +68,7 @@ final class Outbox {
         Lease lease = entry.lease();
         if (lease != null && lease.stale) {
             account(-entry.message().size());
-            var unused = settler.release(lease);
+            var _ = settler.release(lease);
             return;
         }
         OutgoingDelivery delivery = link.next();
@@ -98,7 +98,7 @@ final class Outbox {
                 return false;
             }
             account(-entry.message().size());
-            var unused = settler.release(entry.lease());
+            var _ = settler.release(entry.lease());
             return true;
         });
     }

@@ -97,7 +97,7 @@ final class OutcomeHandler {
 
     /** Returns a message that the application has seen, without counting an attempt. */
     void interrupt(Lease lease) {
-        var unused = settler.interrupt(lease, Duration.ZERO, "its transaction was interrupted");
+        var _ = settler.interrupt(lease, Duration.ZERO, "its transaction was interrupted");
     }
 
     /**
@@ -107,7 +107,7 @@ final class OutcomeHandler {
     void listenerFailed(Lease lease) {
         leases.unfollow(lease.group);
         deferred.put(lease, () -> {
-            var unused = lease.isRepeat()
+            var _ = lease.isRepeat()
                     ? settler.fail(lease, backoff(lease.delivery.attempt()), "its JMS listener has thrown an exception")
                     : settler.interrupt(lease, Duration.ZERO, "its JMS client has released it");
         });
@@ -130,7 +130,7 @@ final class OutcomeHandler {
 
     /** Returns an element of a session that has recovered, which keeps its order like a rollback. */
     void recover(Lease lease) {
-        var unused = returnTogether(new Return(lease, true, FAILED_DELIVERY));
+        var _ = returnTogether(new Return(lease, true, FAILED_DELIVERY));
     }
 
     private CompletableFuture<?> returnTogether(Return next) {
@@ -141,7 +141,7 @@ final class OutcomeHandler {
             rollback = answer;
             client.loop().execute(() -> {
                 rollback = null;
-                var unused = backOff().whenComplete((ignored, failure) -> answer.complete(null));
+                var _ = backOff().whenComplete((ignored, failure) -> answer.complete(null));
             });
         }
         return rollback;
@@ -156,7 +156,7 @@ final class OutcomeHandler {
         if (pause == null) {
             paused = new CompletableFuture<>();
             pause = client.loop().schedule(delay, () -> {
-                var unused = returnRolledBack(Duration.ZERO);
+                var _ = returnRolledBack(Duration.ZERO);
             });
         }
         return paused;
@@ -179,7 +179,7 @@ final class OutcomeHandler {
             pause = null;
         }
         for (Return each : rolledBack) {
-            var unused = each.counted()
+            var _ = each.counted()
                     ? settler.fail(each.lease(), delay, each.reason())
                     : settler.interrupt(each.lease(), delay, each.reason());
         }
@@ -205,7 +205,7 @@ final class OutcomeHandler {
         end = how;
         for (Lease lease : leases.withClient()) {
             lease.withClient = false;
-            var unused = how == End.LOST
+            var _ = how == End.LOST
                     ? lose(lease, reportsTaking ? lease.taken : lease.alone)
                     : lease.taken ? returnTogether(new Return(lease, true, FAILED_DELIVERY)) : settler.release(lease);
         }

@@ -117,7 +117,7 @@ final class Settler {
     /** Like {@link #ack}, for a client that does not wait for the result. The acknowledgement can then share the fsync of the next write. */
     void ackWithNext(Lease lease) {
         CompletableFuture<?> earlier = latest;
-        var unused = lease.stale
+        var _ = lease.stale
                 ? discardStale(lease)
                 : add(lease, new Settlement(lease.delivery, Kind.ACK, Duration.ZERO, ""), false);
         // A temporary queue ends with its connection, so all() need not wait for this acknowledgement.
@@ -251,7 +251,7 @@ final class Settler {
         if (mayWait) {
             state = State.DEFERRABLE;
         }
-        var unused = grid.call(open.size(), node -> node.settle(feed.name(), settlements, mayWait))
+        var _ = grid.call(open.size(), node -> node.settle(feed.name(), settlements, mayWait))
                 .whenCompleteAsync(
                         (results, failure) ->
                                 attempted(batch, deadline, failure == null ? record(open, results) : failure),
@@ -277,7 +277,7 @@ final class Settler {
         if (failure != null
                 && isTemporary(Grid.cause(failure))
                 && limit - client.loop().nanoTime() > 0) {
-            var unused = client.loop().schedule(RETRY, () -> attempt(batch, limit));
+            var _ = client.loop().schedule(RETRY, () -> attempt(batch, limit));
             return;
         }
         if (failure != null) {

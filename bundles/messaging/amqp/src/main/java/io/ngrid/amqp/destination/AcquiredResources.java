@@ -30,7 +30,7 @@ final class AcquiredResources {
         synchronized (this) {
             if (!released) {
                 steps.add(started);
-                var unused = started.whenComplete((value, failure) -> forget(started));
+                var _ = started.whenComplete((value, failure) -> forget(started));
                 return started;
             }
         }
@@ -50,7 +50,7 @@ final class AcquiredResources {
                 return;
             }
         }
-        var unused = cleanup.apply(End.LOST);
+        var _ = cleanup.apply(End.LOST);
     }
 
     synchronized boolean isReleased() {

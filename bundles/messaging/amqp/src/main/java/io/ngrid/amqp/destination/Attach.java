@@ -49,7 +49,7 @@ final class Attach {
 
     /** Ends the link if a check of its destination fails with a {@link Refusal}. */
     void refuseIfGone(CompletableFuture<?> verified) {
-        var unused = verified.whenComplete((settings, failure) -> {
+        var _ = verified.whenComplete((settings, failure) -> {
             if (failure != null && Grid.cause(failure) instanceof Refusal reason) {
                 refuse(reason);
             }

@@ -30,7 +30,7 @@ final class Catalog {
     static QueueSettings create(GatewayNode node, QueueSettings settings) {
         String name = settings.name();
         try {
-            var unused = node.queue(settings, Codecs.bytes()).sizeAsLong();
+            var _ = node.queue(settings, Codecs.bytes()).sizeAsLong();
         } catch (ConfigurationException e) {
             node.catchUp();
             return node.queueSettings(name)

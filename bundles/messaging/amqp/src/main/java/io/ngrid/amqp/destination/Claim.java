@@ -158,7 +158,7 @@ final class Claim {
     /** Records the claim again if it was removed while the server had no heartbeat, or by a restore. */
     void check(ClaimTable table) {
         if (acquired && !table.local(key).tokens().contains(token) && restoring.compareAndSet(false, true)) {
-            var unused = grid.idempotent(this::restore).whenComplete((kept, failure) -> {
+            var _ = grid.idempotent(this::restore).whenComplete((kept, failure) -> {
                 restoring.set(false);
                 if (failure == null && !kept) {
                     onLost.run();

@@ -70,7 +70,7 @@ final class Claims implements AutoCloseable {
             long now = System.nanoTime();
             GatewayNode node = beats.isDue(now) ? grid.serving() : null;
             if (node != null) {
-                var unused = beats.renew(now, () -> beat(node));
+                var _ = beats.renew(now, () -> beat(node));
             }
         } catch (RuntimeException | OutOfMemoryError e) {
             LOG.debug("The heartbeat of the AMQP server failed, and is repeated", e);
@@ -95,7 +95,7 @@ final class Claims implements AutoCloseable {
             try {
                 ClaimTable table = table(node);
                 if (table.exists()) {
-                    var unused = table.resign();
+                    var _ = table.resign();
                 }
             } catch (NGridException e) {
                 LOG.debug("The claims of the AMQP server remain until its heartbeat expires", e);

@@ -273,7 +273,7 @@ public final class Destinations {
     private Attach attach(Link<?> link) {
         Attach attach = new Attach(directory.grid, client, link);
         if (closed) {
-            var unused = attach.resources.release(End.LOST);
+            var _ = attach.resources.release(End.LOST);
         } else {
             attaches.put(link, attach);
         }
@@ -338,7 +338,7 @@ public final class Destinations {
     /** Starts some work, and finishes it on the loop. */
     private <T, R> CompletableFuture<R> onLoop(Supplier<CompletableFuture<T>> work, Function<T, R> finish) {
         CompletableFuture<R> result = new CompletableFuture<>();
-        var unused = CompletableFuture.completedFuture(work)
+        var _ = CompletableFuture.completedFuture(work)
                 .thenCompose(Supplier::get)
                 .whenComplete((value, failure) -> client.loop().execute(() -> {
                     try {

@@ -172,7 +172,7 @@ final class Feeds {
     }
 
     private static void endIfGone(Attach attach, Feed feed) {
-        var unused = feed.verify().whenComplete((settings, failure) -> {
+        var _ = feed.verify().whenComplete((settings, failure) -> {
             if (failure != null) {
                 attach.refuse(Refusals.of(failure));
             }

@@ -55,7 +55,7 @@ final class OwnedTemporary {
 
     /** Runs a task, on any thread, if the queue disappears before {@link #end}. */
     void onLost(Runnable task) {
-        var unused = loss.thenRun(task);
+        var _ = loss.thenRun(task);
     }
 
     /** Sets the task that runs, on any thread, after the queue has discarded elements. */
@@ -73,7 +73,7 @@ final class OwnedTemporary {
     }
 
     private void follow() {
-        var unused = grid.idempotent(this::moveUnlessEnded).exceptionally(failure -> loss.complete(null));
+        var _ = grid.idempotent(this::moveUnlessEnded).exceptionally(failure -> loss.complete(null));
     }
 
     private synchronized boolean moveUnlessEnded(GatewayNode current) {

@@ -75,12 +75,12 @@ final class VolatileSubscription {
 
     private synchronized OwnedTemporary own(GatewayNode node, TemporaryQueue<byte[]> queue) {
         if (owned != null) {
-            var unused = owned.end(true); // Another server created the shared subscription while this one was cut off.
+            var _ = owned.end(true); // Another server created the shared subscription while this one was cut off.
         }
         OwnedTemporary next = OwnedTemporary.of(grid, node, queue, codec);
         owned = next;
         if (endedAsLast != null) {
-            var unused = next.end(endedAsLast);
+            var _ = next.end(endedAsLast);
         }
         return next;
     }

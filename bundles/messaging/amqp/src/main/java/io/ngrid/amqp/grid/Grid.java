@@ -274,7 +274,7 @@ public final class Grid implements NodeAccess, AutoCloseable {
         }
 
         CompletableFuture<T> start(Predicate<GatewayNode> isQuick) {
-            var unused = result.whenComplete((value, failure) -> passOnCancellation());
+            var _ = result.whenComplete((value, failure) -> passOnCancellation());
             GatewayNode current = LoopThread.current() == null ? null : node();
             if (current != null && isQuick.test(current) && current.hasCapacity()) {
                 run();
@@ -312,7 +312,7 @@ public final class Grid implements NodeAccess, AutoCloseable {
                 CompletableFuture<T> started = operation.apply(current);
                 attempt = started;
                 passOnCancellation();
-                var unused = started.whenComplete((value, failure) -> {
+                var _ = started.whenComplete((value, failure) -> {
                     if (failure == null) {
                         result.complete(value);
                     } else {

@@ -110,7 +110,7 @@ final class ProducerLink implements LinkHandler {
         client.onOversized(link, this::onOversized);
         client.onDiscarded(link, this::onDiscarded);
 
-        var unused = destinations
+        var _ = destinations
                 .target(link)
                 .whenComplete((found, failure) -> client.loop(link).execute(() -> opened(found, failure)));
         return this;
@@ -194,7 +194,7 @@ final class ProducerLink implements LinkHandler {
                         client, held, destination, () -> producers.enqueue(session, address, transaction)),
                 held);
         resolving++;
-        var unused =
+        var _ =
                 destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
                     resolving--;
                     if (failure == null) {
@@ -389,7 +389,7 @@ final class ProducerLink implements LinkHandler {
             drained.complete(null);
         } else {
             Future<?> timeout = client.loop().schedule(CLOSE_WAIT, this::giveUp);
-            var unused = drained.whenComplete((ignored, failure) -> timeout.cancel(false));
+            var _ = drained.whenComplete((ignored, failure) -> timeout.cancel(false));
         }
         // The link may own a temporary destination, to which its messages go.
         return drained.handle((ignored, failure) -> destinations.release(link, end))

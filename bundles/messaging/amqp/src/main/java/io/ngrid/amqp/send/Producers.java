@@ -60,7 +60,7 @@ public final class Producers {
                 previous == null ? DONE : previous.ended(), pipeline == null ? DONE : pipeline.flushed());
         Commit commit = new Commit(transaction, CompletableFuture.allOf(earlier, transaction.ended()));
         commits.put(route, commit);
-        var unused = commit.ended().thenRun(() -> commits.remove(route, commit));
+        var _ = commit.ended().thenRun(() -> commits.remove(route, commit));
         return earlier;
     }
 

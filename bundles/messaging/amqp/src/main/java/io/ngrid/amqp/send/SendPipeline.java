@@ -132,11 +132,11 @@ final class SendPipeline {
         if (sends.isEmpty()) {
             onEmpty.run();
         } else if (!sends.getFirst().target.isDone()) {
-            var unused = sends.getFirst().target.whenCompleteAsync((target, failure) -> next(turn), client.loop());
+            var _ = sends.getFirst().target.whenCompleteAsync((target, failure) -> next(turn), client.loop());
         } else {
             List<Send> batch = batch(turn == null ? batchLimit : Math.min(batchLimit, turn.room()));
             inFlight = batch.size();
-            var unused = Step.run(
+            var _ = Step.run(
                             grid, turn, node -> isQuick(node, batch), (node, codecs) -> content(node, codecs, batch))
                     .thenCompose(outcome -> explained(outcome, batch))
                     .thenAcceptAsync(outcome -> attempted(outcome, batch), client.loop());
@@ -260,7 +260,7 @@ final class SendPipeline {
     }
 
     private void nextAfter(Linger.Wait wait) {
-        var unused = client.loop().schedule(Linger.CHECK_INTERVAL, () -> {
+        var _ = client.loop().schedule(Linger.CHECK_INTERVAL, () -> {
             if (wait.check(sends.size())) {
                 nextAfter(wait);
             } else {

@@ -58,7 +58,7 @@ final class ConnectionView implements ClientConnection {
     void changed() {
         if (shown && !refreshScheduled) {
             refreshScheduled = true;
-            var unused = EventLoops.schedule(loop, REFRESH, () -> {
+            var _ = EventLoops.schedule(loop, REFRESH, () -> {
                 links = shown ? source.get() : List.of();
                 refreshScheduled = false;
             });

@@ -58,7 +58,7 @@ final class EventLoops {
     /** Closes all channels, and lets the threads end. */
     void shutdown() {
         for (EventLoop loop : loops) {
-            var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
     }
 

@@ -85,12 +85,12 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
     void closeSoon() {
         discard();
         Future<?> timer = EventLoops.schedule(channel.eventLoop(), LINGER, this::closeNow);
-        var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
+        var _ = channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     void closeNow() {
         discard();
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     /** The time for which the client has been silent although the server was reading. */

@@ -101,7 +101,7 @@ final class Handshake implements FrameReader.Stage {
                 loop,
                 limit,
                 () -> cancel("it was not admitted within handshake.timeout (" + limit.toMillis() + " ms)"));
-        var unused = loop.register(channel).addListener(registered -> {
+        var _ = loop.register(channel).addListener(registered -> {
             if (!registered.isSuccess()) {
                 end();
             }
@@ -172,7 +172,7 @@ final class Handshake implements FrameReader.Stage {
             check = result;
             penalized = true;
             String user = parts[1];
-            var unused = result.whenComplete(
+            var _ = result.whenComplete(
                     (login, failure) -> EventLoops.execute(channel.eventLoop(), () -> checked(user, login, failure)));
         }
     }
@@ -202,7 +202,7 @@ final class Handshake implements FrameReader.Stage {
             ServerConnection connection =
                     new ServerConnection(server, channel, reader, address, login.get(), this::end);
             reader.begin(connection, FrameReader.AMQP, server.config().frameSizeMax());
-            var unused = channel.closeFuture().addListener(closed -> end());
+            var _ = channel.closeFuture().addListener(closed -> end());
             connection.loggedIn();
             reader.resume();
         }
@@ -212,7 +212,7 @@ final class Handshake implements FrameReader.Stage {
         refused = true;
         penalized = true;
         server.events().loginFailed(user, address, reason, cause);
-        var unused = EventLoops.schedule(channel.eventLoop(), PENALTY, () -> {
+        var _ = EventLoops.schedule(channel.eventLoop(), PENALTY, () -> {
             penalized = false;
             if (channel.isActive()) {
                 answer(code);
@@ -285,6 +285,6 @@ final class Handshake implements FrameReader.Stage {
     }
 
     private void send(byte[] bytes) {
-        var unused = channel.writeAndFlush(Unpooled.copiedBuffer(bytes));
+        var _ = channel.writeAndFlush(Unpooled.copiedBuffer(bytes));
     }
 }

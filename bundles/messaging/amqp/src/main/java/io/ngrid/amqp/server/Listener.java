@@ -68,7 +68,7 @@ final class Listener extends ChannelInboundHandlerAdapter {
 
     /** Blocks until the socket is closed, and drops the unfinished handshakes. */
     void close() {
-        var unused = socket.close().awaitUninterruptibly();
+        var _ = socket.close().awaitUninterruptibly();
         EventLoops.execute(loop, () -> handshakes.keySet().forEach(each -> cancel(each, "the server is closing")));
     }
 
@@ -77,7 +77,7 @@ final class Listener extends ChannelInboundHandlerAdapter {
         Handshake handshake = new Handshake(server, realm, (Channel) accepted);
         EventLoop owner = loops.next();
         handshakes.put(handshake, owner);
-        var unused = handshake
+        var _ = handshake
                 .ended()
                 .thenRun(() -> EventLoops.execute(loop, () -> {
                     handshakes.remove(handshake);
@@ -98,7 +98,7 @@ final class Listener extends ChannelInboundHandlerAdapter {
     private void recheck(Duration delay) {
         if (!recheckScheduled && socket.isOpen()) {
             recheckScheduled = true;
-            var unused = EventLoops.schedule(loop, delay, () -> {
+            var _ = EventLoops.schedule(loop, delay, () -> {
                 recheckScheduled = false;
                 evictSlowHandshakes();
                 regulate();

@@ -137,7 +137,7 @@ final class Memory {
             }
             if (!waiters.isEmpty() && !polling) {
                 polling = true;
-                var unused = loop.schedule(POLL, () -> {
+                var _ = loop.schedule(POLL, () -> {
                     polling = false;
                     check();
                 });

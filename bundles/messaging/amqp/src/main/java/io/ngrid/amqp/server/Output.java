@@ -91,7 +91,7 @@ final class Output {
         batch = null;
         if (frames != null) {
             int size = frames.readableBytes();
-            var unused = channel.writeAndFlush(frames).addListener(written -> sent(size));
+            var _ = channel.writeAndFlush(frames).addListener(written -> sent(size));
         }
     }
 

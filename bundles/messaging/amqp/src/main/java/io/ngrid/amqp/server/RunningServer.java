@@ -200,7 +200,7 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
         open.forEach(connection -> connection.dismiss(ServerContext.shutdown()));
         CountDownLatch remaining = new CountDownLatch(open.size());
         for (ServerConnection connection : open) {
-            var unused = connection.finished().thenRun(remaining::countDown);
+            var _ = connection.finished().thenRun(remaining::countDown);
         }
         Uninterruptibly.until(
                 System.nanoTime() + CLOSE_TIMEOUT.toNanos(), nanos -> remaining.await(nanos, TimeUnit.NANOSECONDS));

@@ -166,7 +166,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
         CompletableFuture<?> claim = Opening.wantsSoleConnection(connection)
                 ? Stages.call(() -> claimer.claim(containerId))
                 : CompletableFuture.completedFuture(null);
-        var unused = claim.whenComplete((result, failure) -> loop.execute(() -> claimed(failure)));
+        var _ = claim.whenComplete((result, failure) -> loop.execute(() -> claimed(failure)));
     }
 
     private void claimed(@Nullable Throwable failure) {
@@ -307,7 +307,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
                 server.remove(this);
                 sendClose(linkFailure == null ? null : Refusal.of(linkFailure).error());
             }
-            var unused = channel.closeFuture().addListener(closed -> finish());
+            var _ = channel.closeFuture().addListener(closed -> finish());
         });
     }
 
@@ -502,7 +502,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
     @Override
     public void onClose(Function<End, CompletionStage<?>> cleanup) {
         if (cleanedUp) {
-            var unused = cleanup.apply(Objects.requireNonNull(end));
+            var _ = cleanup.apply(Objects.requireNonNull(end));
         } else {
             cleanups.add(cleanup);
         }

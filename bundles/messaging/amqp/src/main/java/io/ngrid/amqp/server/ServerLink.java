@@ -145,7 +145,7 @@ final class ServerLink {
                 discarded.accept(delivery);
             }
             assembler.clear();
-            var unused = delivery.readAll();
+            var _ = delivery.readAll();
             if (delivery.isAborted() || !delivery.isPartial()) {
                 delivery.settle();
             }
@@ -249,7 +249,7 @@ final class ServerLink {
         handler = null;
         messages = null;
         oversized = null;
-        var unused = Stages.call(() -> closing == null ? CompletableFuture.completedFuture(null) : closing.close(how))
+        var _ = Stages.call(() -> closing == null ? CompletableFuture.completedFuture(null) : closing.close(how))
                 .whenComplete((result, failure) -> connection.loop().execute(() -> {
                     if (failure == null) {
                         released.complete(null);

@@ -154,7 +154,7 @@ final class Sessions implements EngineHandler {
             return;
         }
         unansweredEnds++;
-        var unused = Stages.all(ending.stream().map(ServerLink::released).toList())
+        var _ = Stages.all(ending.stream().map(ServerLink::released).toList())
                 .whenComplete((result, failure) -> {
                     unansweredEnds--;
                     ending.forEach(links::remove);
@@ -196,7 +196,7 @@ final class Sessions implements EngineHandler {
             link.attach(connection.service());
         } else {
             // The new link may need the subscription that the old one is giving up.
-            var unused = previous.released().whenComplete((result, failure) -> link.attach(connection.service()));
+            var _ = previous.released().whenComplete((result, failure) -> link.attach(connection.service()));
         }
     }
 
@@ -207,7 +207,7 @@ final class Sessions implements EngineHandler {
         forgetLatest(link, channel);
         session.byHandle.remove(detach.getHandle());
         engine.run();
-        var unused = link.released().whenComplete((result, failure) -> {
+        var _ = link.released().whenComplete((result, failure) -> {
             links.remove(link);
             session.byName.remove(new Name(link.link().getName(), link.link().isSender()), link);
             link.answerDetach(failure);

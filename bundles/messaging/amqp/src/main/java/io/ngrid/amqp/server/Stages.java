@@ -39,7 +39,7 @@ final class Stages {
                         AmqpError.INTERNAL_ERROR,
                         "The cluster has not responded within " + limit.toSeconds() + " s, so the last"
                                 + " acknowledgements and unconfirmed messages may not have taken effect")));
-        var unused = bounded.whenComplete((result, failure) -> loop.execute(() -> {
+        var _ = bounded.whenComplete((result, failure) -> loop.execute(() -> {
             timer.cancel(false);
             task.accept(failure);
         }));

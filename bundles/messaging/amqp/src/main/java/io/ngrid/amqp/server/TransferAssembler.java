@@ -35,7 +35,7 @@ final class TransferAssembler {
         int available = delivery.available();
         if (discarding || available > maxSize - size) {
             clear();
-            var unused = delivery.readAll();
+            var _ = delivery.readAll();
             discarding = discard && delivery.isPartial();
             if (discarding) {
                 return null;

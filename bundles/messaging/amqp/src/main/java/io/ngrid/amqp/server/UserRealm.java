@@ -36,7 +36,7 @@ final class UserRealm implements Realm {
         CompletableFuture<Optional<Login>> result = new CompletableFuture<>();
         try {
             Future<?> task = pool.submit(() -> check(user, password, result));
-            var unused = result.whenComplete((login, failure) -> {
+            var _ = result.whenComplete((login, failure) -> {
                 if (result.isCancelled()) {
                     task.cancel(true); // a realm that never answers would otherwise keep the thread
                 }

@@ -128,7 +128,7 @@ final class CoordinatorLink implements LinkHandler {
         CompletableFuture<@Nullable Refusal> outcome = discharge.getFail()
                 ? transaction.rollBack(Work.Cause.FAILURE).thenApply(ignored -> null)
                 : transaction.commit();
-        var unused = outcome.thenAcceptAsync(
+        var _ = outcome.thenAcceptAsync(
                 refusal -> {
                     discharging.remove(transaction);
                     serverTime.answered();

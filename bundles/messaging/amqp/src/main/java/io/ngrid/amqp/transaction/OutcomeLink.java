@@ -42,7 +42,7 @@ public final class OutcomeLink implements LinkHandler {
             throw new Refusal(AmqpError.INVALID_FIELD, "The address does not name a transaction.");
         }
         OutcomeLink handler = new OutcomeLink();
-        var unused = grid.idempotent(node -> {
+        var _ = grid.idempotent(node -> {
                     node.catchUp();
                     return node.fence(mark);
                 })

@@ -134,7 +134,7 @@ public final class QpidBuffers {
     private void expectOldest(Sender link, Buffer buffer) {
         link.unsettled().stream().findFirst().ifPresent(oldest -> {
             buffer.expected = oldest;
-            var unused = client.loop().schedule(PATIENCE, () -> {
+            var _ = client.loop().schedule(PATIENCE, () -> {
                 if (buffers.containsKey(link) && oldest.equals(buffer.expected)) {
                     parked.add(link.getSession());
                     reset("seems to have dropped its prefetched messages");
@@ -153,7 +153,7 @@ public final class QpidBuffers {
 
     /** Ending the connection within another session's transaction would make that session need the same repair. */
     private void endWhenQuiet(String reason, long deadline) {
-        var unused = client.loop().schedule(CHECK, () -> {
+        var _ = client.loop().schedule(CHECK, () -> {
             if (deadline - System.nanoTime() > 0
                     && transacted.entrySet().stream().anyMatch(this::isBusy)) {
                 endWhenQuiet(reason, deadline);

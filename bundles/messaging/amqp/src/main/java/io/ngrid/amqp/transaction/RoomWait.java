@@ -54,12 +54,12 @@ public final class RoomWait {
                 wait.complete(null);
             } else {
                 CompletableFuture<Turn> turn = grid.call(node -> node.awaitRoom(full.queue(), first));
-                var unusedTurn = turn.whenComplete((given, failure) -> wait.complete(given));
-                var unused = wait.thenRun(() -> turn.cancel(false));
+                var _ = turn.whenComplete((given, failure) -> wait.complete(given));
+                var _ = wait.thenRun(() -> turn.cancel(false));
             }
         });
         Future<?> timeout = loop.schedule(max, () -> wait.complete(null));
-        var unused = wait.thenAcceptAsync(
+        var _ = wait.thenAcceptAsync(
                 turn -> {
                     paused.cancel(false);
                     timeout.cancel(false);

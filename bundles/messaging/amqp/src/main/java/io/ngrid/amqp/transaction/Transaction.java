@@ -76,7 +76,7 @@ public final class Transaction {
             if (message == null) {
                 work.add(next);
             } else {
-                var unused = next.rolledBack(Work.Cause.OBSTACLE);
+                var _ = next.rolledBack(Work.Cause.OBSTACLE);
             }
             return;
         }
@@ -109,7 +109,7 @@ public final class Transaction {
             return;
         }
         watchingMemory = true;
-        var unused = client.loop().schedule(SHORTAGE_TIMEOUT, () -> {
+        var _ = client.loop().schedule(SHORTAGE_TIMEOUT, () -> {
             watchingMemory = false;
             if (committing) {
                 return;
@@ -191,7 +191,7 @@ public final class Transaction {
                                     "Its commit has waited in vain for its destinations, or for earlier messages of its session.",
                                     Work.Cause.OBSTACLE));
         }
-        var unused = CompletableFuture.anyOf(prepared, failed)
+        var _ = CompletableFuture.anyOf(prepared, failed)
                 .whenCompleteAsync(
                         (ignored, error) -> {
                             cancelTimeout();
@@ -215,7 +215,7 @@ public final class Transaction {
     private void attempt(GatewayNode.@Nullable Turn turn, long deadline) {
         List<Work> all = List.copyOf(work);
         boolean small = Step.isSmall(all.size(), bytes);
-        var unused = Step.run(
+        var _ = Step.run(
                         grid,
                         turn,
                         node -> small && all.stream().allMatch(next -> next.isQuick(node)),
@@ -262,7 +262,7 @@ public final class Transaction {
             client.abort(unknown.reason());
             cause = Work.Cause.OBSTACLE;
             // If the step was committed, its deliveries are stale, and returning them has no effect.
-            var unused =
+            var _ =
                     undo().whenCompleteAsync((ignored, error) -> outcome.complete(unknown.reason()), client.loop());
         } else {
             finish(ClientGateway.Counter.COMMITS, release(Work::committed), null);
@@ -275,7 +275,7 @@ public final class Transaction {
             return;
         }
         List<Work> all = List.copyOf(work);
-        var unused = grid.idempotent(node -> {
+        var _ = grid.idempotent(node -> {
                     node.catchUp();
                     boolean changed = false;
                     for (Work next : all) {
@@ -324,7 +324,7 @@ public final class Transaction {
     private void finish(ClientGateway.Counter counter, CompletableFuture<?> effects, @Nullable Refusal result) {
         committing = true; // so that it is finished only once
         client.count(counter, 1);
-        var unused = effects.whenCompleteAsync((ignored, error) -> outcome.complete(result), client.loop());
+        var _ = effects.whenCompleteAsync((ignored, error) -> outcome.complete(result), client.loop());
     }
 
     private CompletableFuture<?> release(Function<Work, CompletableFuture<?>> end) {

@@ -72,7 +72,7 @@ public final class UncommittedMessages {
     /** Moves an open transaction to files if memory is short, because its commit could not be read otherwise. */
     void relieveConnection() {
         if (memoryBytes >= MIN_SPILL_BYTES && causesShortage()) {
-            var unused = trySpill();
+            var _ = trySpill();
         }
     }
 
@@ -163,7 +163,7 @@ public final class UncommittedMessages {
         }
         SpillFile file = current;
         List<HeldMessage> messages = List.copyOf(inMemory);
-        var unused = CompletableFuture.runAsync(() -> write(messages, file), grid.files())
+        var _ = CompletableFuture.runAsync(() -> write(messages, file), grid.files())
                 .whenCompleteAsync((written, failure) -> spilled(messages, file, failure), client.loop());
     }
 

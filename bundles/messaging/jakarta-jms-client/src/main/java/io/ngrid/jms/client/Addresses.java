@@ -63,7 +63,7 @@ record Addresses(List<URI> servers, Map<String, String> jms, Map<String, String>
                 // A provider starts no thread until it is used.
                 failover.put(checked(new NGridProvider(List.of(), Map.of(), Map.of()), key, value), value);
             } else if (serverOption != null) {
-                var unused = checked(serverOption, key, value);
+                var _ = checked(serverOption, key, value);
                 server.put(key, value);
             } else {
                 boolean mayBeSecret = query.toLowerCase(Locale.ROOT).contains("password");

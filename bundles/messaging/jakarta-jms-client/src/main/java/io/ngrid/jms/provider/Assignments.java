@@ -13,7 +13,7 @@ final class Assignments {
 
     void add(Assignment assignment) {
         unfinished.add(assignment);
-        var unused = CompletableFuture.allOf(assignment.returned, assignment.settled)
+        var _ = CompletableFuture.allOf(assignment.returned, assignment.settled)
                 .thenRun(() -> unfinished.remove(assignment));
     }
 

@@ -99,7 +99,7 @@ final class Buffers {
                     detaching.put(consumer.getParentId(), buffer);
                 }
             }
-            var unused = of(consumer.getParentId());
+            var _ = of(consumer.getParentId());
         }
     }
 

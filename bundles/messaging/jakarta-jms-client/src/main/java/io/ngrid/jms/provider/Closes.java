@@ -245,7 +245,7 @@ public final class Closes {
 
     /** Starts a close that may have to wait for its caller, and logs its failure. */
     public static void inBackground(Action action) {
-        var unused = start(action).thenAccept(failure -> {
+        var _ = start(action).thenAccept(failure -> {
             if (failure != null) {
                 LOG.warn("A JMS session has failed to close. Close its connection to release its messages.", failure);
             }

@@ -140,7 +140,7 @@ public final class ClosingProxy implements InvocationHandler {
             case "stop" -> provider.closes().stop(this::stop);
             case "commit", "rollback" -> endTransaction(method, arguments);
             case "run" -> {
-                var unused = forward(method, arguments); // throws if the session is closed
+                var _ = forward(method, arguments); // throws if the session is closed
                 provider.closes().runAssignments(Objects.requireNonNull(session.get()));
             }
             default -> {
@@ -176,7 +176,7 @@ public final class ClosingProxy implements InvocationHandler {
         TransactedSends.Transaction sent =
                 current == null ? null : provider.transactedSends().current(QpidSessionAccess.id(current));
         try {
-            var unused = forward(method, arguments);
+            var _ = forward(method, arguments);
         } catch (TransactionRolledBackException | TransactionRolledBackRuntimeException e) {
             TransactionRolledBackException explained = sent == null ? null : sent.explain(e);
             if (explained != null || !isEmpty) {

@@ -59,7 +59,7 @@ final class CommitOutcomes {
                     || AmqpError.PRECONDITION_FAILED.equals(QpidErrorTexts.condition(refusal))) {
                 return unknown(String.valueOf(refusal.getMessage()), failure);
             }
-            var unused = lifetime.await(Limit.after(RETRY), result -> {});
+            var _ = lifetime.await(Limit.after(RETRY), result -> {});
             Limit.Reached reached = limit.check(false);
             if (reached != null) {
                 return unknown(String.valueOf(reached.getMessage()), failure);
@@ -79,7 +79,7 @@ final class CommitOutcomes {
         JmsProducerInfo link = new JmsProducerInfo(new JmsProducerId(own.getId(), 1));
         link.setDestination(new JmsQueue(address));
         ProviderException refusal = lifetime.await(limit, result -> provider.startCreating(link, result));
-        var unused = lifetime.await(Limit.NONE, result -> provider.destroy(own, result));
+        var _ = lifetime.await(Limit.NONE, result -> provider.destroy(own, result));
         return refusal;
     }
 

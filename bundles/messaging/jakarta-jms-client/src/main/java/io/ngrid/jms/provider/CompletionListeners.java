@@ -117,7 +117,7 @@ final class CompletionListeners {
         if (completions != null) {
             Limit untilClosed =
                     Limit.after(interrupted -> completions.isShutdown(), Duration.ZERO, "its session was closed");
-            var unused = new Lifetime().await(untilClosed.or(limit), done -> completions.execute(done::onSuccess));
+            var _ = new Lifetime().await(untilClosed.or(limit), done -> completions.execute(done::onSuccess));
         }
     }
 

@@ -231,7 +231,7 @@ final class ConsumerBuffer {
     }
 
     void awaitHandover() {
-        var unused = connection.await(Limit.after(MAX_HANDOVER), result -> {
+        var _ = connection.await(Limit.after(MAX_HANDOVER), result -> {
             var ignored = handover.thenRun(result::onSuccess);
         });
     }
@@ -396,7 +396,7 @@ final class ConsumerBuffer {
     }
 
     private void onIoThread(Limit limit, Lifetime.Call call) {
-        var unused = connection.await(
+        var _ = connection.await(
                 limit,
                 result -> provider().scheduleExecuteAndPump(() -> {
                     try {

@@ -393,7 +393,7 @@ public class NGridProvider extends FailoverProvider {
         long timeoutMillis = session.getConnection().getSendTimeout();
         Limit timeout = timeoutMillis > 0 ? Limit.after(Duration.ofMillis(timeoutMillis)) : Limit.NONE;
         JmsSessionId id = QpidSessionAccess.id(session);
-        var unused = awaitOnline(
+        var _ = awaitOnline(
                 closes.limit(id).or(resources.untilClosed(id)).or(timeout).orInterrupt(Duration.ZERO));
     }
 

@@ -71,7 +71,7 @@ final class OnDemand {
         if (QpidSessionAccess.isStopped(consumer)) {
             Limit untilStarted =
                     Limit.after(interrupted -> !QpidSessionAccess.isStopped(consumer), Duration.ZERO, "it has started");
-            var unused = lifetime.await(limit.or(untilStarted), result -> {});
+            var _ = lifetime.await(limit.or(untilStarted), result -> {});
         }
         if (consumer.getPrefetchSize() > 0) {
             current.get()

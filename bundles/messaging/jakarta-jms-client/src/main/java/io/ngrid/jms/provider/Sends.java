@@ -188,7 +188,7 @@ final class Sends {
         }
         Object messageId = envelope.getMessageId();
         AtomicBoolean wasBlocked = new AtomicBoolean();
-        var unused = lifetime.await(
+        var _ = lifetime.await(
                 Limit.after(Limit.INTERRUPT_GRACE),
                 done -> link.getSession().getProvider().scheduleExecuteAndPump(() -> {
                     AsyncResult blocked = QpidSessionAccess.blockedSend(link, messageId);

@@ -177,7 +177,7 @@ public final class ServerSessionConsumer implements ConnectionConsumer, MessageL
     private static void await(CompletableFuture<?> event, Limit limit, BooleanSupplier isObsolete) {
         if (!isObsolete.getAsBoolean()) {
             Limit obsolete = Limit.after(interrupted -> isObsolete.getAsBoolean(), Duration.ZERO, "it is obsolete");
-            var unused = new Lifetime().await(limit.or(obsolete), result -> {
+            var _ = new Lifetime().await(limit.or(obsolete), result -> {
                 var ignored = event.thenRun(result::onSuccess);
             });
         }
@@ -214,7 +214,7 @@ public final class ServerSessionConsumer implements ConnectionConsumer, MessageL
         // The server sessions can still acknowledge these messages, which needs the session that has received
         // them.
         consumer.close();
-        var unused = CompletableFuture.allOf(
+        var _ = CompletableFuture.allOf(
                         held.stream().map(assignment -> assignment.settled).toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> Closes.inBackground(session::close));
     }

@@ -209,7 +209,7 @@ final class ActiveDeclaration {
         }
         boolean isDue = created > 0 && (last == null || isOutdated(last, created, state));
         if (isDue && becomePending(last)) {
-            var unused = sendIfPending(); // the next check repeats it after a failure
+            var _ = sendIfPending(); // the next check repeats it after a failure
         }
     }
 

@@ -123,7 +123,7 @@ public final class AtomicSteps {
         };
         Operation<GridClient.WriteResult, AtomicResult> operation =
                 operation(step, bytes, null, trace == null ? mapping : trace.endingBefore(mapping));
-        var unused = operation.whenComplete((result, error) -> {
+        var _ = operation.whenComplete((result, error) -> {
             if (error instanceof RuntimeException failure) {
                 StepOutcomes.failed(parts, failure);
             }

@@ -136,7 +136,7 @@ public final class CallOrder {
             return;
         }
         try {
-            var unused = end.get(nanos, TimeUnit.NANOSECONDS);
+            var _ = end.get(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -96,7 +96,7 @@ public final class CatalogClient {
         QueueSettings previous = client.declarations().redeclare(filtered, bundle);
         RecordedSettings.Lookup queue = new RecordedSettings.Lookup(client, false, requested.name());
         if (client.declarations().isPending(queue)) {
-            var unused = ClusterCalls.call(
+            var _ = ClusterCalls.call(
                     client, 0, remaining -> client.declarations().send(queue), timeoutNanos);
             client.selectors().awaitKnown(new CatalogAction.CreateQueue(filtered), timeoutNanos);
         }

@@ -130,7 +130,7 @@ final class LazyCreation {
 
     /** Fails the waiting operations if the callback throws an error. The future would swallow it, and all operations would wait forever [D5]. */
     private <T> void whenComplete(CompletableFuture<T> call, BiConsumer<T, @Nullable Throwable> callback) {
-        var unused = call.whenComplete((result, error) -> {
+        var _ = call.whenComplete((result, error) -> {
             try {
                 callback.accept(result, error);
             } catch (Error e) {

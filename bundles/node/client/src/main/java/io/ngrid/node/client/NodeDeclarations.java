@@ -74,7 +74,7 @@ public final class NodeDeclarations {
             @Override
             public void close() {
                 // It stays until its last send has ended, so that the next declaration of its source follows that.
-                var unused = added.close().whenComplete((sent, error) -> remove(new Name(added.object), added::equals));
+                var _ = added.close().whenComplete((sent, error) -> remove(new Name(added.object), added::equals));
             }
         };
     }
@@ -89,7 +89,7 @@ public final class NodeDeclarations {
         List<String> keys = object.keysOfProgram();
         if (!keys.isEmpty()) {
             String program = program(bundle);
-            var unused = add(object, new Declaration(onThisNode(program), run(program), keys), program);
+            var _ = add(object, new Declaration(onThisNode(program), run(program), keys), program);
         }
     }
 

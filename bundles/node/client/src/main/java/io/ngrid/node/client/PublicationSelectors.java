@@ -82,11 +82,11 @@ public final class PublicationSelectors {
         GridState state = client.state();
         QueueState stored = state == null ? null : state.queue(queue.name());
         if (stored != null && text.equals(selector(stored.settings()))) {
-            var unused = condition(queue);
+            var _ = condition(queue);
             return;
         }
         try {
-            var unused = Condition.parseFilter(text); // the cache also has the stored invalid selectors
+            var _ = Condition.parseFilter(text); // the cache also has the stored invalid selectors
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(
                     "subscription " + queue.name() + " has an invalid filter. " + e.getMessage()

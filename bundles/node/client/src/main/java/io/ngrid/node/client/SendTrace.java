@@ -88,7 +88,7 @@ public final class SendTrace {
             end(e, null);
             throw e;
         }
-        var unused = future.whenComplete((value, failure) -> end(failure, null));
+        var _ = future.whenComplete((value, failure) -> end(failure, null));
         return future;
     }
 

@@ -113,7 +113,7 @@ public final class Backups {
 
     /** No operator watches the data disk, so the backup also leaves room for the second copy that a snapshot needs. */
     void writeUnattended(Path directory) {
-        var unused = write(
+        var _ = write(
                 directory,
                 () -> SPARE_BYTES + get(engine.operations().diskRoom()).copyBytes(),
                 line -> {});

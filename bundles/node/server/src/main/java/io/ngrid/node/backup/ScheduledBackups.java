@@ -219,7 +219,7 @@ public final class ScheduledBackups implements AutoCloseable {
         try {
             directory.deleteLeftovers(); // first, because the backup may need their space
             directory.deleteSurplus(clock.millis(), keep, damaged::add);
-            var unused = examine(directory); // if the backup fails, the status must not name a damaged one
+            var _ = examine(directory); // if the backup fails, the status must not name a damaged one
         } catch (IOException e) { // must not prevent the backup
             undeleted = e;
         }
@@ -232,7 +232,7 @@ public final class ScheduledBackups implements AutoCloseable {
         try {
             directory.retain(added, keep, damaged::add);
         } finally {
-            var unused = examine(directory);
+            var _ = examine(directory);
         }
         if (undeleted != null) {
             throw undeleted;

@@ -37,7 +37,7 @@ final class CopyQueries {
                             .map(voter -> voter.node().value())
                             .toList(),
                     configuration.quorums().replication());
-            var unused = engine.operations().send(from, NoticeCodec.encode(answer));
+            var _ = engine.operations().send(from, NoticeCodec.encode(answer));
         }
     }
 

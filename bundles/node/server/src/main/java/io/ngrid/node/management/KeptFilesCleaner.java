@@ -90,7 +90,7 @@ final class KeptFilesCleaner {
                     cluster -> others.isReached(cluster, System.nanoTime()),
                     "the disk has no room for them, and enough other voters have verified their copies");
         }
-        var unused = engine.operations().lacksSpace().thenAccept(lacks -> lacksSpace = lacks);
+        var _ = engine.operations().lacksSpace().thenAccept(lacks -> lacksSpace = lacks);
     }
 
     /** A refill changes the node's state and its storage ID, and a snapshot changes its checkpoint. So a node without kept files need not read its disk in between. */
@@ -130,7 +130,7 @@ final class KeptFilesCleaner {
     }
 
     private void ask(NodeId peer) {
-        var unused = engine.operations().send(peer, NoticeCodec.encode(new Notice.CopyQuery(others.id)));
+        var _ = engine.operations().send(peer, NoticeCodec.encode(new Notice.CopyQuery(others.id)));
     }
 
     private void delete(Predicate<ClusterId> isCovered, String reason) {
@@ -142,7 +142,7 @@ final class KeptFilesCleaner {
             return;
         }
         deleting = true;
-        var unused = engine.operations().deleteKeptCopies(directories).whenComplete((result, failure) -> {
+        var _ = engine.operations().deleteKeptCopies(directories).whenComplete((result, failure) -> {
             if (failure == null) {
                 LOG.info("event=kept_files_deleted node={} directories={} reason=\"{}\"", self, directories, reason);
             } else {

@@ -132,10 +132,10 @@ public final class LeaderCalls {
 
     /** Runs a peer's call. It is never forwarded again, so calls cannot circulate. */
     void received(NodeId from, Notice.Call call) {
-        var unused = execute(call.command(), call.argument()).whenComplete((result, error) -> {
+        var _ = execute(call.command(), call.argument()).whenComplete((result, error) -> {
             Throwable cause =
                     error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-            var unusedSend = engine.operations()
+            var _ = engine.operations()
                     .send(
                             from,
                             NoticeCodec.encode(new Notice.Reply(

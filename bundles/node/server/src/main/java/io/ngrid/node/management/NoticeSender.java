@@ -8,14 +8,14 @@ import java.util.Objects;
 /** Sends notices. Peers that miss one, or do not support it, are skipped; the next report repairs the difference. Thread-safe. */
 record NoticeSender(NodeEngine engine) {
     void send(NodeId peer, Notice notice) {
-        var unused = engine.operations().send(peer, NoticeCodec.encode(notice));
+        var _ = engine.operations().send(peer, NoticeCodec.encode(notice));
     }
 
     void broadcast(Notice notice) {
         byte[] body = NoticeCodec.encode(notice);
         for (NodeStatus.PeerView peer : Objects.requireNonNull(engine.status()).peers()) {
             if (peer.connected()) {
-                var unused = engine.operations().send(peer.node(), body);
+                var _ = engine.operations().send(peer.node(), body);
             }
         }
     }

@@ -71,7 +71,7 @@ final class PeerCalls {
 
     void received(NodeId from, Notice.HolderQuery query) {
         Map<Long, Holder> holders = consumers.holders(query.queue(), query.sequences(), System.nanoTime());
-        var unused = engine.operations().send(from, NoticeCodec.encode(new Notice.Holders(query.id(), holders)));
+        var _ = engine.operations().send(from, NoticeCodec.encode(new Notice.Holders(query.id(), holders)));
     }
 
     void replied(long id, Notice reply) {

@@ -131,7 +131,7 @@ public final class ScheduleFiles implements ManagedService, ManagedServiceFactor
 
     private void recheckLater() {
         if (!rechecking && !deliveredByPid.isEmpty()) {
-            var unused = timer.schedule(RECHECK_NANOS, this::recheck);
+            var _ = timer.schedule(RECHECK_NANOS, this::recheck);
             rechecking = true;
         }
     }

@@ -100,7 +100,7 @@ public final class Definition {
         OfferOptions sorted = options(Envelope.of(Envelope.wrap(offer.element(), offer.options())));
         Definition definition = new Definition(
                 schedule, offer.queue(), Envelope.wrap(offer.element().clone(), sorted), false);
-        var unused = definition.offer(1, ""); // fails if there is no room for the schedule's own headers
+        var _ = definition.offer(1, ""); // fails if there is no room for the schedule's own headers
         return definition;
     }
 

@@ -25,7 +25,7 @@ record ScheduleAdmin(ScheduleStore store, MedianClock clock) implements Schedule
 
     private boolean hasSuitableTarget(ScheduleState state, long now) {
         try {
-            var unused = store.offer(state.definition(), now);
+            var _ = store.offer(state.definition(), now);
             return true;
         } catch (NGridException e) { // the nodes that run the schedule report the cause
             return false;

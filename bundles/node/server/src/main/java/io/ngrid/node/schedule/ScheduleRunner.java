@@ -171,7 +171,7 @@ final class ScheduleRunner {
             return new ScheduleStore.Change(stored, step, now);
         }
         if (!state.paused()) {
-            var unused =
+            var _ =
                     store.offer(state.definition(), now); // reports an unsuitable target before the next occurrence
         }
         unblock();
@@ -186,7 +186,7 @@ final class ScheduleRunner {
         ScheduleState marked = change.before().state().refusing(refused);
         try {
             if (!marked.equals(change.before().state())) {
-                var unused = store.commit(List.of(change.before().changeTo(marked, change.now())));
+                var _ = store.commit(List.of(change.before().changeTo(marked, change.now())));
             }
         } catch (NoQuorumException | NodeClosedException | OutcomeUnknownException e) {
             throw e;

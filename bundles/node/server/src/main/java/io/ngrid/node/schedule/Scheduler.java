@@ -151,7 +151,7 @@ public final class Scheduler implements AutoCloseable {
             tickAfter(TICK_MILLIS - Math.floorMod(clock.millis(), TICK_MILLIS));
         }
         try {
-            var unused = runDue();
+            var _ = runDue();
         } catch (NGridException e) { // the node reports why it cannot serve
             LOG.debug("schedules wait for the cluster: {}", e.getMessage());
         }
@@ -237,7 +237,7 @@ public final class Scheduler implements AutoCloseable {
         }
 
         private void withdraw() {
-            var unused = store.change(
+            var _ = store.change(
                     name,
                     clock.millis(),
                     state -> new ScheduleState.Step(state.withoutNodes(Set.of(node)), ScheduleState.NEVER));

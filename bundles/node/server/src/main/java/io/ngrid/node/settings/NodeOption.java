@@ -42,7 +42,7 @@ public record NodeOption<T>(String key, Value<T> parser, String defaultValue) {
 
     private Value<String> validated() {
         return new Value<>(parser.allowed(), text -> {
-            var unused = parser.reader().apply(text);
+            var _ = parser.reader().apply(text);
             return text;
         });
     }

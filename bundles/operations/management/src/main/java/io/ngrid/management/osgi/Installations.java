@@ -96,7 +96,7 @@ final class Installations {
     List<String> preview(String file, @Nullable String timeout) {
         Path kar = UserPaths.check(path(file.strip()));
         if (timeout != null) {
-            var unused = millis(timeout);
+            var _ = millis(timeout);
         }
         BundleContext context = requireInstallable();
         requireAcceptedFiles(context);

@@ -108,7 +108,7 @@ final class Acquisition {
             return granted;
         } finally {
             if (!claimed && first == null && !own.claim()) { // this thread leaves while the attempt is being sent
-                var unused = sentBehindRelease.thenAccept(sent -> runtime.releases.abandon(action, sent.call, false));
+                var _ = sentBehindRelease.thenAccept(sent -> runtime.releases.abandon(action, sent.call, false));
             }
             own.leave(granted == null ? 0 : granted.token());
         }
@@ -131,7 +131,7 @@ final class Acquisition {
     /** The sender can be blocked while the node has too many pending calls, as this thread's own attempt would be. */
     private @Nullable Sent awaitSending() throws InterruptedException {
         if (interruptible) {
-            var unused = Waits.done(sentBehindRelease, Waits.FOREVER);
+            var _ = Waits.done(sentBehindRelease, Waits.FOREVER);
         }
         try {
             return sentBehindRelease.join();

@@ -114,7 +114,7 @@ public final class LockScope {
 
     private void adopt(RenewedLock lock) {
         if (!startUnlessClosed(lock)) {
-            var unused = lock.release(); // outside the monitor, because it can block
+            var _ = lock.release(); // outside the monitor, because it can block
             throw closed(lock.name());
         }
     }

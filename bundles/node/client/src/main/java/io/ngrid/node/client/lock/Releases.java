@@ -53,7 +53,7 @@ final class Releases {
     void abandon(LockAction.Acquire acquire, CompletableFuture<WriteResult> last, boolean uncertain) {
         CompletableFuture<Boolean> done = track();
         client.withdraw(last);
-        var unused = last.whenComplete((response, error) -> {
+        var _ = last.whenComplete((response, error) -> {
             if (error == null && response.result() instanceof Result.Locked) {
                 answered(acquire, response, done);
             } else if (uncertain || error instanceof OutcomeUnknownException) {
@@ -73,7 +73,7 @@ final class Releases {
     CompletableFuture<Boolean> track() {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         pending.add(done);
-        var unused = done.thenRun(() -> pending.remove(done));
+        var _ = done.thenRun(() -> pending.remove(done));
         if (sender.isClosed()) {
             done.complete(false);
         }
@@ -82,7 +82,7 @@ final class Releases {
 
     private void send(LockAction action, long delayNanos, CompletableFuture<Boolean> done) {
         Runnable write = () -> {
-            var unused = write(action).whenComplete((response, error) -> {
+            var _ = write(action).whenComplete((response, error) -> {
                 if (error == null) {
                     answered(action, response, done);
                 } else if (isOutage(error)) {

@@ -116,7 +116,7 @@ final class RenewedLock implements HeldLock {
     private void renew() {
         long now = runtime.leaseClock.getAsLong();
         if (isHeld()) {
-            var unused = timer.renew(
+            var _ = timer.renew(
                             now,
                             () -> runtime.client
                                     .renew(new LockAction.Renew(name, token, leaseNanos), leaseNanos)

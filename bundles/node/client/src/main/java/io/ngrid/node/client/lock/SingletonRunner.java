@@ -166,7 +166,7 @@ final class SingletonRunner implements SingletonRegistration {
     /** Returns whether the instance started successfully. */
     private boolean serve(RenewedLock lock) {
         if (!begin(lock)) {
-            var unused = lock.release();
+            var _ = lock.release();
             return false;
         }
         boolean stopped = true; // there is no work before start is called
@@ -211,7 +211,7 @@ final class SingletonRunner implements SingletonRegistration {
             try {
                 if (stopped) {
                     LOG.info("event=singleton_stopped {} token={}", description, lock.token());
-                    var unused = lock.release();
+                    var _ = lock.release();
                 } else {
                     lock.lose();
                     LOG.warn(

@@ -47,7 +47,7 @@ final class AsyncReceive<E> {
     }
 
     CompletableFuture<List<Delivery<E>>> start() {
-        var unused = future.whenComplete((deliveries, error) -> withdraw());
+        var _ = future.whenComplete((deliveries, error) -> withdraw());
         if (receiver.isPausedByDecodeFailures() && action instanceof DeliveryAction.Receive) {
             calls.callbackExecutor().execute(this::resume); // a probe blocks
         } else {
@@ -89,7 +89,7 @@ final class AsyncReceive<E> {
         } else if (stopped && waitNanos > 0) {
             started.withdraw();
         }
-        var unused = started.exceptionally(error -> stopped && error instanceof CancellationException
+        var _ = started.exceptionally(error -> stopped && error instanceof CancellationException
                 ? future.complete(List.of())
                 : future.completeExceptionally(error));
     }

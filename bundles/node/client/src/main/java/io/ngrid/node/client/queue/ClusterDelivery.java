@@ -456,7 +456,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         return writeAsync(
                 action,
                 response -> {
-                    var unused = observer.apply(response);
+                    var _ = observer.apply(response);
                 },
                 true);
     }

@@ -143,7 +143,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public void put(E element) throws InterruptedException {
         Action offer = offerAction(element);
         SendTrace trace = SendTrace.start(offer, client);
-        var unused = trace == null ? writeUntilAdded(offer) : trace.run(offer, this::writeUntilAdded);
+        var _ = trace == null ? writeUntilAdded(offer) : trace.run(offer, this::writeUntilAdded);
     }
 
     private WriteResult writeUntilAdded(Action offer) throws InterruptedException {
@@ -410,14 +410,14 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                 calls.writeAsync(pollAction(max, 0), response -> batch(trace.polled(response), false));
         PollFuture<T> future = new PollFuture<>(poll);
         Executor callbacks = calls.callbackExecutor();
-        var unused = poll.whenComplete((batch, error) -> {
+        var _ = poll.whenComplete((batch, error) -> {
             if (error != null) {
                 future.completeExceptionally(error);
             } else if (future.claim()) {
                 if (batch.undecodable().isEmpty()) {
                     future.deliver(result.apply(batch.elements()));
                 } else {
-                    var unusedStage = deadLetters
+                    var _ = deadLetters
                             .store(batch.undecodable(), batch.elements())
                             .thenAcceptAsync(future::deliverPartly, callbacks);
                 }

@@ -119,7 +119,7 @@ class ClusterScan<E> implements QueueScan<E> {
             TaskTimer.Task due = watch.schedule(waitNanos, this::check);
             TaskTimer.Task overdue = watch.schedule(waitNanos + calls.timeoutNanos(), this::check);
             watch.add(this);
-            var unused = future.whenComplete((result, error) -> {
+            var _ = future.whenComplete((result, error) -> {
                 watch.remove(this);
                 due.cancel();
                 overdue.cancel();
@@ -181,7 +181,7 @@ class ClusterScan<E> implements QueueScan<E> {
         private void read(long queueCreated, List<Long> candidates) {
             busy = true;
             lastRead = candidates;
-            var unused = calls.readInternal(new Query.Chosen(queue, queueCreated, candidates))
+            var _ = calls.readInternal(new Query.Chosen(queue, queueCreated, candidates))
                     .whenComplete((result, error) -> {
                         if (error != null) {
                             fail(

@@ -60,7 +60,7 @@ final class FailureReports {
     static void start(
             GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace, long timeoutNanos) {
         DeliveryAction.Failing report = traced(client, failure, trace);
-        var unused = ClusterCalls.writeInternal(client, report, timeoutNanos, response -> response)
+        var _ = ClusterCalls.writeInternal(client, report, timeoutNanos, response -> response)
                 .whenComplete((response, error) -> {
                     Throwable cause = error instanceof CompletionException ? error.getCause() : error;
                     if (cause instanceof StorageFullException

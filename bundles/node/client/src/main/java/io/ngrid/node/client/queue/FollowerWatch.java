@@ -46,11 +46,11 @@ public final class FollowerWatch implements StateWatch.Watcher {
             GridClient client, String queue, List<DeliveryId> held, CompletionStage<?> stop, long timeoutNanos) {
         FollowerWatch watch = new FollowerWatch(client, queue, held, timeoutNanos);
         client.stateWatch().add(watch);
-        var unusedRemoval = watch.result.whenComplete((found, error) -> {
+        var _ = watch.result.whenComplete((found, error) -> {
             client.stateWatch().remove(watch);
             watch.cancelTimer();
         });
-        var unused = stop.whenComplete((ignored, error) -> client.stateWatch().schedule(0, watch::read));
+        var _ = stop.whenComplete((ignored, error) -> client.stateWatch().schedule(0, watch::read));
         return watch.result;
     }
 
@@ -60,8 +60,8 @@ public final class FollowerWatch implements StateWatch.Watcher {
         }
         // If the replica lags for long, only the leader can answer.
         var timeout = client.stateWatch().schedule(timeoutNanos, () -> result.complete(true));
-        var unusedTimeout = result.whenComplete((found, error) -> timeout.cancel());
-        var unused = client.read(new Query.QueueSize(queue), timeoutNanos).whenComplete((answer, error) -> {
+        var _ = result.whenComplete((found, error) -> timeout.cancel());
+        var _ = client.read(new Query.QueueSize(queue), timeoutNanos).whenComplete((answer, error) -> {
             if (error != null) {
                 fail(error);
             } else {
@@ -105,7 +105,7 @@ public final class FollowerWatch implements StateWatch.Watcher {
     private void askForDelay(long created, List<Long> followers) {
         var asked = client.read(new Query.Chosen(queue, created, followers), timeoutNanos);
         question = asked;
-        var unused = asked.whenComplete((read, error) -> {
+        var _ = asked.whenComplete((read, error) -> {
             if (error != null) {
                 fail(error);
             } else {

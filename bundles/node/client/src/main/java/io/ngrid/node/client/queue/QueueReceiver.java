@@ -115,7 +115,7 @@ final class QueueReceiver<E> {
                 new DeliveryAction.Receive(queue, max, DurationLimits.lease(lease), isGateway),
                 DurationLimits.saturatedNanos(wait));
         if (stop != null) {
-            var unused = stop.whenComplete((result, error) -> receive.stop());
+            var _ = stop.whenComplete((result, error) -> receive.stop());
         }
         return receive.start();
     }
@@ -356,7 +356,7 @@ final class QueueReceiver<E> {
     /** Releases deliveries that have not reached their caller. */
     void release(List<Delivery<E>> deliveries) {
         for (Delivery<E> delivery : deliveries) {
-            var unused = unwrap(delivery).startReturn(0, false, "", calls.timeoutNanos());
+            var _ = unwrap(delivery).startReturn(0, false, "", calls.timeoutNanos());
         }
     }
 

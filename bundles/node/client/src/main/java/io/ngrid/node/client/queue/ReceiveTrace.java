@@ -52,7 +52,7 @@ final class ReceiveTrace {
 
     <E> CompletableFuture<List<Delivery<E>>> received(CompletableFuture<List<Delivery<E>>> deliveries) {
         if (span != null) {
-            var unused = deliveries.thenAccept(this::received);
+            var _ = deliveries.thenAccept(this::received);
         }
         return deliveries;
     }

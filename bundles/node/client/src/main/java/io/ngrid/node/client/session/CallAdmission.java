@@ -137,7 +137,7 @@ final class CallAdmission {
         owner.onCallerBlocked(true);
         try {
             limit.addListener(end);
-            var unused = sent.thenRun(end);
+            var _ = sent.thenRun(end);
             return bytes >= limit.bytes() && ended.await(timeoutNanos, TimeUnit.NANOSECONDS);
         } finally {
             owner.onCallerBlocked(false);

@@ -162,7 +162,7 @@ public final class ClientProxy {
                 && handshake.isOpen()) {
             write.waitsFirst = true;
             completer.track(write);
-            var unused = batcher.onCalled(write, now);
+            var _ = batcher.onCalled(write, now);
             startWaiting(write);
             flush();
         } else {

@@ -225,7 +225,7 @@ public final class PendingWrite extends PendingCall<WriteResult> {
 
     /** Declares that the caller will not use the result, which may have arrived already. Any thread; at most once. */
     void abandon() {
-        var unused = thenAccept(this::unclaimed);
+        var _ = thenAccept(this::unclaimed);
     }
 
     /** Passes polled elements that have no caller to the owner. */

@@ -39,7 +39,7 @@ final class UnclaimedElements {
         String origin = polled == null ? null : polled.origin();
         String queue = origin == null ? poll.queue() : origin;
         for (List<byte[]> bodies : Payloads.chunks(response.bodies(), Payloads::size)) {
-            var unused = client.write(new DeliveryAction.AddDeadLetters(queue, bodies, REASON), TIMEOUT_NANOS)
+            var _ = client.write(new DeliveryAction.AddDeadLetters(queue, bodies, REASON), TIMEOUT_NANOS)
                     .thenApply(GridClient.WriteResult::flag)
                     .whenComplete((kept, error) -> log(queue, bodies.size(), Boolean.TRUE.equals(kept), error));
         }

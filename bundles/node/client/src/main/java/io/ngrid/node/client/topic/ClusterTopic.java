@@ -126,7 +126,7 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
 
     /** Any operation creates the topic, or fails if it was deleted or has other classes. */
     private void ensureCreated() {
-        var unused = offers().sizeAsLong();
+        var _ = offers().sizeAsLong();
     }
 
     private DistributedQueue<E> blockingOffers() {

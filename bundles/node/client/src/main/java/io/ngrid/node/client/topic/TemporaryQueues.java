@@ -147,7 +147,7 @@ public final class TemporaryQueues implements AutoCloseable {
         try {
             long now = System.nanoTime();
             if (renewals.isDue(now)) {
-                var unused = renewals.renew(now, this::renewAll);
+                var _ = renewals.renew(now, this::renewAll);
             }
             GridState state = client.state();
             if (state != null) {
@@ -218,7 +218,7 @@ public final class TemporaryQueues implements AutoCloseable {
 
     /** Deletes the queues of a bundle that has stopped, without waiting. */
     public void bundleStopped(String bundle) {
-        var unused = deleteAll(bundle::equals);
+        var _ = deleteAll(bundle::equals);
     }
 
     private CompletableFuture<@Nullable Void> deleteAll(Predicate<String> bundles) {

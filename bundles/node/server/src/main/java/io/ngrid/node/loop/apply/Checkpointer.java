@@ -220,7 +220,7 @@ public final class Checkpointer {
      */
     public void saveAtClose() {
         long now = lanes.nanoTime();
-        var unused = publishIfDurable(now);
+        var _ = publishIfDurable(now);
         long saved = store.checkpoints().index();
         long applied = applier.state().appliedIndex();
         if (paused || applied <= saved || (applier.lastMapChange() <= saved && !schedule.isPostponed(now))) {

@@ -107,7 +107,7 @@ public final class ThreadLanes implements Lanes {
 
         @Override
         public void stop() {
-            var unused = stopWithin(Long.MAX_VALUE);
+            var _ = stopWithin(Long.MAX_VALUE);
         }
 
         @Override

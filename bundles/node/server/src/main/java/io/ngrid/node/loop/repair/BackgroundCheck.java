@@ -114,7 +114,7 @@ public final class BackgroundCheck {
         }
         busy = true;
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        var unused = result.whenComplete((done, failure) -> lanes.loop().execute(() -> {
+        var _ = result.whenComplete((done, failure) -> lanes.loop().execute(() -> {
             postpone();
             if (failure == null && !stopped) {
                 then.run();

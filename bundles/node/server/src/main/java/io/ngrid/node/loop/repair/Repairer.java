@@ -258,7 +258,7 @@ public final class Repairer {
                     if (fetched.unavailable().size() < fetched.examined()) {
                         repeat.run();
                     } else if (!lacking.isEmpty() && isFinal(fetched) && allowsGaps()) {
-                        var unused = setAside.unavailable(queue, fetched.unavailable());
+                        var _ = setAside.unavailable(queue, fetched.unavailable());
                         done.accept(fetched.unavailable());
                     } else {
                         retries.add(repeat);
