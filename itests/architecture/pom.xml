@@ -156,7 +156,7 @@
     <dependency>
       <groupId>org.eclipse.jdt</groupId>
       <artifactId>ecj</artifactId>
-      <version>3.40.0</version>
+      <version>3.47.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -17,6 +17,7 @@
   <description>A Spring Boot application that bills each order once, even if a node dies</description>
 
   <properties>
+    <java.version>25</java.version>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The Maven repository that the build of NGrid produces. In a copy, set it with -Dngrid.repository. -->
     <ngrid.repository>${project.basedir}/../../../features/target/repository</ngrid.repository>

@@ -16,6 +16,10 @@
 
   <description>An executable jar with the library versions of Spring Boot 4, for FrameworksIT</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -186,7 +186,7 @@ class StableBundlesTest {
     private String compile(Collection<Path> sources) throws IOException {
         Path classes = Files.createTempDirectory(directory, "classes");
         List<String> arguments =
-                new ArrayList<>(List.of("--release", "17", "-g:none", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
+                new ArrayList<>(List.of("--release", "25", "-g:none", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
         arguments.addAll(List.of("-d", classes.toString(), "-cp", System.getProperty("java.class.path")));
         sources.forEach(source -> arguments.add(source.toString()));
         StringWriter messages = new StringWriter();

@@ -61,7 +61,7 @@ enum JmsPage {
         String classPath =
                 System.getProperty("java.class.path") + File.pathSeparator + String.join(File.pathSeparator, jars);
         List<String> arguments =
-                new ArrayList<>(List.of("-proc:none", "--release", "17", "-d", classes.toString(), "-cp", classPath));
+                new ArrayList<>(List.of("-proc:none", "--release", "25", "-d", classes.toString(), "-cp", classPath));
         for (String source : sources) {
             String name = source.replaceFirst("(?s).*?public class (\\w+).*", "$1");
             arguments.add(
