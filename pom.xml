@@ -41,7 +41,7 @@
     <ngrid.jms.version>1.13.0</ngrid.jms.version>
     <ngrid.camel.version>1.13.0</ngrid.camel.version>
     <ngrid.outbox.version>1.13.0</ngrid.outbox.version>
-    <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
+    <ngrid.kryo.version>5.7.1</ngrid.kryo.version>
 
     <!-- Runtime -->
     <karaf.version>4.4.10</karaf.version>
@@ -61,7 +61,7 @@
     <pooled-jms.javax.version>2.0.9</pooled-jms.javax.version>
     <jms-api.jakarta.version>3.1.0</jms-api.jakarta.version>
     <jms-api.javax.version>1.0-alpha-2</jms-api.javax.version>
-    <kryo.version>5.6.2</kryo.version>
+    <kryo.version>5.7.1</kryo.version>
     <vavr.version>1.1.0</vavr.version>
     <jackson.version>2.23.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>

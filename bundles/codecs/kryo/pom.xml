@@ -12,7 +12,7 @@
 
   <artifactId>ngrid-kryo</artifactId>
   <!-- Kryo's version. A new one restarts every consumer, so it does not follow the release. -->
-  <version>5.6.2</version>
+  <version>5.7.1</version>
 
   <name>NGrid :: Kryo</name>
   <description>Kryo as one OSGi bundle, with private copies of Objenesis, ReflectASM and MinLog. Not for plain Java</description>

@@ -93,7 +93,7 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-kryo</artifactId>
-        <version>5.6.2</version>
+        <version>5.7.1</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
