@@ -86,6 +86,7 @@
 
     <!-- Test -->
     <junit.version>6.1.3</junit.version>
+    <!-- From 1.10 on, jqwik prints instructions for coding agents into the output of every test run. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>

@@ -17,7 +17,7 @@
 
   <!-- Newer than in Karaf; see src/main/karaf/features-processing.xml. -->
   <properties>
-    <felix.http.version>2.0.10</felix.http.version>
+    <felix.http.version>2.0.12</felix.http.version>
     <felix.servlet-api.version>6.1.0</felix.servlet-api.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <sshd.version>2.21.0</sshd.version>

@@ -19,7 +19,7 @@
     <activemq.version>6.4.1</activemq.version>
     <xchart.version>4.0.4</xchart.version>
     <kafka.version>4.4.0</kafka.version>
-    <jetcd.version>0.8.7</jetcd.version>
+    <jetcd.version>0.8.8</jetcd.version>
     <protobuf.version>3.25.5</protobuf.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <ngrid.test.jvmOptions>-Xmx1g</ngrid.test.jvmOptions>
