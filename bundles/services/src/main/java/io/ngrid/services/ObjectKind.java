@@ -283,8 +283,7 @@ abstract class ObjectKind<S> {
             // Preparing a part checks the feature level. A read creates the topic and, unlike createTopic, respects a
             // deletion.
             var _ = node.topic(stored(settings), Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
-            var _ =
-                    node.queue(Topics.asQueue(stored(settings)), Codecs.bytes()).sizeAsLong();
+            var _ = node.queue(Topics.asQueue(stored(settings)), Codecs.bytes()).sizeAsLong();
         }
     }
 

@@ -141,8 +141,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             String source = running.listener.getClass().getName() + " of bundle " + client.bundle();
             Map<String, Object> properties = FrameworkUtil.asMap(reference.getProperties());
             ListenerSettings settings = ListenerSettings.of(properties, source);
-            var _ =
-                    BatchLimits.of(settings.consumer(), running.listener, source); // the consumer may start only later
+            var _ = BatchLimits.of(settings.consumer(), running.listener, source); // the consumer may start only later
             running.source = source;
             running.properties.set(null);
             if (settings.equals(running.settings) || changeConsumer(running, settings)) {

@@ -149,8 +149,7 @@ record Receiver<E>(
         for (long sliceNanos = FIRST_SLICE_NANOS;
                 mayGrow(thread, open);
                 sliceNanos = Math.min(2 * sliceNanos, MAX_SLICE_NANOS)) {
-            boolean waits =
-                    !(batch.getLast().delivery() instanceof WorkerDelivery own && own.delaysOthers());
+            boolean waits = !(batch.getLast().delivery() instanceof WorkerDelivery own && own.delaysOthers());
             long remainingNanos =
                     waits ? Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos())) : 0;
             if (remainingNanos == 0 && !mayLackReadyElements) {

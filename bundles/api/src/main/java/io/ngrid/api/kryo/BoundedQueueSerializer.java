@@ -33,8 +33,7 @@ final class BoundedQueueSerializer extends Serializer<BlockingQueue<Object>> {
     @Override
     public void write(Kryo kryo, Output output, BlockingQueue<Object> queue) {
         List<Object> elements = List.of(queue.toArray());
-        int capacity =
-                Math.clamp((long) elements.size() + queue.remainingCapacity(), 1, Integer.MAX_VALUE);
+        int capacity = Math.clamp((long) elements.size() + queue.remainingCapacity(), 1, Integer.MAX_VALUE);
         if (capacity > maxCapacity) {
             throw new UnsupportedValueException("a " + queue.getClass().getName() + " has a capacity of " + capacity
                     + "; allowed: up to " + maxCapacity);

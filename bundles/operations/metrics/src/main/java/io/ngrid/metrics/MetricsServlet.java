@@ -74,10 +74,7 @@ public final class MetricsServlet {
     private void scrape(@Nullable Monitoring monitoring, HttpRequest request, HttpResponse response)
             throws IOException {
         if (!scrapes.tryAcquire()) {
-            send(
-                    response,
-                    HTTP_UNAVAILABLE,
-                    MAX_SCRAPES + " scrapes are in progress; try again later\n");
+            send(response, HTTP_UNAVAILABLE, MAX_SCRAPES + " scrapes are in progress; try again later\n");
             return;
         }
         try {
@@ -99,10 +96,7 @@ public final class MetricsServlet {
     }
 
     private static void send(HttpResponse response, Probe probe) throws IOException {
-        send(
-                response,
-                probe.passes() ? HTTP_OK : HTTP_UNAVAILABLE,
-                probe.text());
+        send(response, probe.passes() ? HTTP_OK : HTTP_UNAVAILABLE, probe.text());
     }
 
     private static void send(HttpResponse response, int status, String text) throws IOException {

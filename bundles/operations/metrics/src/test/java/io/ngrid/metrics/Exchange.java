@@ -20,13 +20,12 @@ final class Exchange {
     Runnable beforeBody = () -> {};
 
     Exchange send(MetricsServlet servlet, String path) throws IOException {
-        HttpRequest request =
-                proxy(HttpRequest.class, (self, call, arguments) -> switch (call.getName()) {
-                    case "getMethod" -> method;
-                    case "getPathInfo" -> path;
-                    case "getHeader" -> acceptEncoding;
-                    default -> throw new UnsupportedOperationException(call.getName());
-                });
+        HttpRequest request = proxy(HttpRequest.class, (self, call, arguments) -> switch (call.getName()) {
+            case "getMethod" -> method;
+            case "getPathInfo" -> path;
+            case "getHeader" -> acceptEncoding;
+            default -> throw new UnsupportedOperationException(call.getName());
+        });
         servlet.service(request, proxy(HttpResponse.class, (self, call, arguments) -> {
             switch (call.getName()) {
                 case "setStatus" -> status = (Integer) arguments[0];

@@ -32,9 +32,10 @@ final class ClusterTables {
                         List.of(finding.severity(), finding.code(), finding.subject()), key -> new ArrayList<>())
                 .add(finding));
         return groups.values().stream()
-                .flatMap(group -> group.size() <= MAX_UNGROUPED || group.getFirst().subject() == Finding.Subject.NODE
-                        ? group.stream()
-                        : Stream.of(merged(group)))
+                .flatMap(group ->
+                        group.size() <= MAX_UNGROUPED || group.getFirst().subject() == Finding.Subject.NODE
+                                ? group.stream()
+                                : Stream.of(merged(group)))
                 .toList();
     }
 

@@ -89,9 +89,7 @@ final class Follower {
     boolean adoptFetched(LogEntries fetched, Effects out, long nowNanos) {
         RequestValidator.check(fetched.epoch(), fetched.previous(), fetched.entries());
         List<LogEntry> entries = fetched.entries();
-        if (entries.isEmpty()
-                || !entries.getLast().position().equals(fetched.last())
-                || !matches(fetched.previous())) {
+        if (entries.isEmpty() || !entries.getLast().position().equals(fetched.last()) || !matches(fetched.previous())) {
             return false;
         }
         int matching = firstMissing(entries);

@@ -34,8 +34,7 @@ public final class CallbackExecutor implements AutoCloseable {
     public static final int MAX_THREADS = 32;
 
     static final int MAX_TASKS = 65_536;
-    static final long MAX_BYTES =
-            Math.clamp(Runtime.getRuntime().maxMemory() / 4, 16 << 20, 64 << 20);
+    static final long MAX_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 4, 16 << 20, 64 << 20);
 
     /** Calls that were admitted earlier can add results beyond {@link #MAX_BYTES}. From this size on, they endanger the node. */
     static final long SHED_BYTES = Math.max(MAX_BYTES, Runtime.getRuntime().maxMemory() / 4);

@@ -37,7 +37,8 @@ public final class Whiteboard {
     public static ServiceRegistration<?> register(
             BundleContext context, String name, String pattern, HttpHandler handler) {
         BundleCapability whiteboard = wiredWhiteboard(context.getBundle());
-        boolean isJakarta = whiteboard.getAttributes().get("version") instanceof Version version && version.getMajor() > 1;
+        boolean isJakarta =
+                whiteboard.getAttributes().get("version") instanceof Version version && version.getMajor() > 1;
         String api = isJakarta ? "jakarta.servlet" : "javax.servlet";
         Bundle server = whiteboard.getRevision().getBundle();
         try {
@@ -51,7 +52,10 @@ public final class Whiteboard {
                     type.getName(),
                     proxy(type, servlet),
                     FrameworkUtil.asDictionary(Map.of(
-                            "osgi.http.whiteboard.servlet.name", name, "osgi.http.whiteboard.servlet.pattern", pattern)));
+                            "osgi.http.whiteboard.servlet.name",
+                            name,
+                            "osgi.http.whiteboard.servlet.pattern",
+                            pattern)));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("the HTTP whiteboard " + server + " does not provide " + api, e);
         }
@@ -60,7 +64,8 @@ public final class Whiteboard {
     private static BundleCapability wiredWhiteboard(Bundle bundle) {
         return bundle.adapt(BundleWiring.class).getRequiredWires("osgi.implementation").stream()
                 .map(BundleWire::getCapability)
-                .filter(capability -> "osgi.http".equals(capability.getAttributes().get("osgi.implementation")))
+                .filter(capability ->
+                        "osgi.http".equals(capability.getAttributes().get("osgi.implementation")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(bundle + " does not require an HTTP whiteboard"));
     }

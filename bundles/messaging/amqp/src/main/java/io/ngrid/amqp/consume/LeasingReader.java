@@ -239,8 +239,9 @@ final class LeasingReader implements QueueReader {
     /** Discards nothing unless the subscription still has this link's selector, and delivers nothing that has another codec. */
     private CompletableFuture<ReadResult> verified(ReadResult batch) {
         if (batch.items().isEmpty()
-                || (feed.isCurrent(Objects.requireNonNull(batch.items().getFirst().delivery())
-                                .id())
+                || (feed.isCurrent(
+                                Objects.requireNonNull(batch.items().getFirst().delivery())
+                                        .id())
                         && batch.items().stream().noneMatch(item -> item.fate() == ReadResult.Fate.DISCARD))) {
             return CompletableFuture.completedFuture(batch);
         }

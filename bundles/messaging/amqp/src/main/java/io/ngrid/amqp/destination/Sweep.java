@@ -76,11 +76,7 @@ final class Sweep {
 
     private static long end(ElementPage<byte[]> page) {
         List<QueueElement<byte[]>> elements = page.elements();
-        return page.next()
-                .orElse(
-                        elements.isEmpty()
-                                ? 0
-                                : elements.getLast().sequence() + 1);
+        return page.next().orElse(elements.isEmpty() ? 0 : elements.getLast().sequence() + 1);
     }
 
     private List<Long> unmatched(ElementPage<byte[]> page) {

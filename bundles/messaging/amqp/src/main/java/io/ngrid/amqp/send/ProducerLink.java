@@ -194,16 +194,15 @@ final class ProducerLink implements LinkHandler {
                         client, held, destination, () -> producers.enqueue(session, address, transaction)),
                 held);
         resolving++;
-        var _ =
-                destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
-                    resolving--;
-                    if (failure == null) {
-                        answer(delivery, Accepted.getInstance());
-                    } else {
-                        refuse(delivery, transaction, Refusal.of(failure));
-                    }
-                    replenish();
-                }));
+        var _ = destination.whenComplete((found, failure) -> client.loop(link).execute(() -> {
+            resolving--;
+            if (failure == null) {
+                answer(delivery, Accepted.getInstance());
+            } else {
+                refuse(delivery, transaction, Refusal.of(failure));
+            }
+            replenish();
+        }));
     }
 
     /**

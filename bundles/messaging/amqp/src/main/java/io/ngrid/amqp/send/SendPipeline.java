@@ -136,8 +136,7 @@ final class SendPipeline {
         } else {
             List<Send> batch = batch(turn == null ? batchLimit : Math.min(batchLimit, turn.room()));
             inFlight = batch.size();
-            var _ = Step.run(
-                            grid, turn, node -> isQuick(node, batch), (node, codecs) -> content(node, codecs, batch))
+            var _ = Step.run(grid, turn, node -> isQuick(node, batch), (node, codecs) -> content(node, codecs, batch))
                     .thenCompose(outcome -> explained(outcome, batch))
                     .thenAcceptAsync(outcome -> attempted(outcome, batch), client.loop());
         }

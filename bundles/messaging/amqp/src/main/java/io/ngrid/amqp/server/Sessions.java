@@ -154,14 +154,13 @@ final class Sessions implements EngineHandler {
             return;
         }
         unansweredEnds++;
-        var _ = Stages.all(ending.stream().map(ServerLink::released).toList())
-                .whenComplete((result, failure) -> {
-                    unansweredEnds--;
-                    ending.forEach(links::remove);
-                    connection.write(() -> session.setCondition(
-                                    failure == null ? null : Refusal.of(failure).error())
-                            .close());
-                });
+        var _ = Stages.all(ending.stream().map(ServerLink::released).toList()).whenComplete((result, failure) -> {
+            unansweredEnds--;
+            ending.forEach(links::remove);
+            connection.write(() -> session.setCondition(
+                            failure == null ? null : Refusal.of(failure).error())
+                    .close());
+        });
     }
 
     private void attach(Attach attach, SessionLinks session, Runnable engine) {

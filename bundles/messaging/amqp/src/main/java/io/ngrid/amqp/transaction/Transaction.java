@@ -262,8 +262,7 @@ public final class Transaction {
             client.abort(unknown.reason());
             cause = Work.Cause.OBSTACLE;
             // If the step was committed, its deliveries are stale, and returning them has no effect.
-            var _ =
-                    undo().whenCompleteAsync((ignored, error) -> outcome.complete(unknown.reason()), client.loop());
+            var _ = undo().whenCompleteAsync((ignored, error) -> outcome.complete(unknown.reason()), client.loop());
         } else {
             finish(ClientGateway.Counter.COMMITS, release(Work::committed), null);
         }

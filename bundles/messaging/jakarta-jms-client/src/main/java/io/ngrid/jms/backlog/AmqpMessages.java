@@ -49,7 +49,9 @@ final class AmqpMessages {
             if (Boolean.TRUE.equals(facade.getProperty(ArtemisSource.COMPRESSED))) {
                 throw new DoubtfulMessageException(id, IS_COMPRESSED);
             }
-            if (facade instanceof AmqpJmsObjectMessageFacade && !body.isEmpty() && body.getFirst() instanceof Data data) {
+            if (facade instanceof AmqpJmsObjectMessageFacade
+                    && !body.isEmpty()
+                    && body.getFirst() instanceof Data data) {
                 byte[] object = Binary.copy(data.getValue()).getArray();
                 if (object.length == 0) {
                     facade.clearBody(); // Qpid JMS would fail to read it, instead of returning null

@@ -37,8 +37,7 @@ public interface GridClient {
     int MAX_PENDING_CALLS = 65_536;
 
     /** Maximum total size of the pending calls of a node, apart from receives, settlements and renewals [R7]. */
-    long MAX_PENDING_BYTES =
-            Math.clamp(Runtime.getRuntime().maxMemory() / 4, 16 << 20, 64 << 20);
+    long MAX_PENDING_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 4, 16 << 20, 64 << 20);
 
     /**
      * Proposes an operation. The operations of one thread take effect in call order.

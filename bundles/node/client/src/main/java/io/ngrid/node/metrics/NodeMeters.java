@@ -38,11 +38,7 @@ public final class NodeMeters {
         Probe probe = probes.get(to);
         if (!request.entries().isEmpty() && (probe == null || probe.epoch() != request.epoch())) {
             probes.put(
-                    to,
-                    new Probe(
-                            request.epoch(),
-                            request.entries().getLast().index(),
-                            clock.getAsLong()));
+                    to, new Probe(request.epoch(), request.entries().getLast().index(), clock.getAsLong()));
         }
     }
 

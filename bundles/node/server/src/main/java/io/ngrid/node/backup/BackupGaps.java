@@ -60,7 +60,8 @@ final class BackupGaps {
             return unknown ? Optional.of("damaged elements") : Optional.empty();
         }
         if (count == 1) {
-            return Optional.of("the damaged element " + ranges.getFirst().first + " of queue " + ranges.getFirst().queue);
+            return Optional.of(
+                    "the damaged element " + ranges.getFirst().first + " of queue " + ranges.getFirst().queue);
         }
         return Optional.of(count + " damaged elements: "
                 + ranges.stream().limit(MAX_NAMED).map(Range::text).collect(Collectors.joining(", "))

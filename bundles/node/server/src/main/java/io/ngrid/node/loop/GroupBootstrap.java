@@ -134,8 +134,7 @@ public record GroupBootstrap(
     private static Configuration latest(Configuration applied, List<LogEntry> configurations) {
         return configurations.isEmpty()
                 ? applied
-                : Configuration.decode(
-                        configurations.getLast().payload());
+                : Configuration.decode(configurations.getLast().payload());
     }
 
     private static boolean dropsProvisional(

@@ -171,8 +171,7 @@ final class ScheduleRunner {
             return new ScheduleStore.Change(stored, step, now);
         }
         if (!state.paused()) {
-            var _ =
-                    store.offer(state.definition(), now); // reports an unsuitable target before the next occurrence
+            var _ = store.offer(state.definition(), now); // reports an unsuitable target before the next occurrence
         }
         unblock();
         return null;

@@ -75,13 +75,7 @@ public final class DeliveryStanding {
         List<Long> sequences = received.sequences();
         return state != null
                 && state.created() == received.queue()
-                && lease(
-                                state,
-                                new DeliveryRef(
-                                        queue,
-                                        received.queue(),
-                                        sequences.getLast(),
-                                        received.receipt()))
+                && lease(state, new DeliveryRef(queue, received.queue(), sequences.getLast(), received.receipt()))
                         != null;
     }
 

@@ -206,8 +206,8 @@ public record PolicyService(NodeView view, Gateways gateways, Audit audit) imple
         try {
             applyAll(changes, change -> {}, (change, reason) -> refusals.add(change.queue() + ": " + reason));
         } catch (IllegalStateException e) {
-            String message =
-                    e.getMessage() + (refusals.isEmpty() ? "" : ". The first that was refused is " + refusals.getFirst());
+            String message = e.getMessage()
+                    + (refusals.isEmpty() ? "" : ". The first that was refused is " + refusals.getFirst());
             throw refusals.size() == changes.size()
                     ? new RefusedException(message)
                     : new IllegalStateException(message, e);

@@ -113,7 +113,8 @@ final class ReplicaPage {
         entries.add(new ElementStore.Entry(
                 new ListedElement<>(
                         () -> ((Answer.Listing) (answer == null ? state.query(query) : answer))
-                                .items().getFirst(),
+                                .items()
+                                .getFirst(),
                         body,
                         BYTES),
                 record != null && record.deadLetter() != null,

@@ -119,8 +119,7 @@ final class SetAside {
             if (store.repairs().lacks(queue, sequence)) {
                 return false;
             }
-            var _ =
-                    store.bodies().read(queue, sequence); // its file may have damage that this node has not found yet
+            var _ = store.bodies().read(queue, sequence); // its file may have damage that this node has not found yet
             return true;
         } catch (StorageException e) {
             return false;
