@@ -48,8 +48,8 @@ final class ReleasedKar {
         byte[] features = read(fileName(Kar.featuresUrl(version)));
         entries.put(Kar.path(Kar.featuresUrl(version)), features);
         for (String url : Kar.urls(new String(features, StandardCharsets.UTF_8))) {
-            // The same version of these has the same content, which StableBundlesTest checks.
-            if (url.contains("/ngrid-kryo/") || url.contains("/ngrid-opentelemetry/")) {
+            // The same version of this bundle has the same content, which StableBundlesTest checks.
+            if (url.contains("/ngrid-opentelemetry/")) {
                 entries.put(Kar.path(url), built.artifact(url));
             } else if (!isOfKaraf(url) && !url.contains("/ngrid-example-")) {
                 String name = fileName(url);
