@@ -1,6 +1,7 @@
 package io.ngrid.itests.processes;
 
 import static io.ngrid.itests.processes.KarafNodes.shell;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,12 +10,19 @@ import io.ngrid.itests.kryo.Elements;
 import io.ngrid.itests.neighbour.Neighbour;
 import io.ngrid.itests.watcher.Watcher;
 import io.ngrid.testkit.Ports;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,12 +137,40 @@ class NeighboursIT {
                   <feature name="reader" version="1"><bundle>%s</bundle></feature>
                   <feature name="newer-kryo" version="1">%s</feature>
                 </features>
-                """.formatted(dependencies("libraries"), neighbour.toUri(), reader.toUri(), dependencies("kryo"));
+                """.formatted(dependencies(LIBRARIES.resolve("libraries")), neighbour.toUri(), reader.toUri(), dependencies(newerKryo()));
         return Files.writeString(karafs.directory().resolve("features.xml"), features);
     }
 
-    private static String dependencies(String directory) throws IOException {
-        try (Stream<Path> jars = Files.list(LIBRARIES.resolve(directory))) {
+    /** NGrid has the latest Kryo, so this copies Kryo's own bundles, and raises the version in the manifest. */
+    private Path newerKryo() throws IOException {
+        Path directory = Files.createDirectories(karafs.directory().resolve("newer-kryo"));
+        try (Stream<Path> jars = Files.list(LIBRARIES.resolve("kryo"))) {
+            for (Path jar : jars.toList()) {
+                Path copy = Files.copy(jar, directory.resolve(jar.getFileName()), REPLACE_EXISTING);
+                if (jar.getFileName().toString().startsWith("kryo-")) {
+                    setVersion(copy, "5.99.0");
+                }
+            }
+        }
+        return directory;
+    }
+
+    private static void setVersion(Path bundle, String version) throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(bundle)) {
+            Path file = jar.getPath(JarFile.MANIFEST_NAME);
+            Manifest manifest = new Manifest(new ByteArrayInputStream(Files.readAllBytes(file)));
+            Attributes headers = manifest.getMainAttributes();
+            String old = headers.putValue("Bundle-Version", version);
+            headers.putValue(
+                    "Export-Package", headers.getValue("Export-Package").replace(old, version));
+            try (OutputStream out = Files.newOutputStream(file)) {
+                manifest.write(out);
+            }
+        }
+    }
+
+    private static String dependencies(Path directory) throws IOException {
+        try (Stream<Path> jars = Files.list(directory)) {
             return jars.sorted()
                     .map(jar -> "<bundle dependency=\"true\">" + jar.toUri() + "</bundle>")
                     .collect(Collectors.joining());
