@@ -10,6 +10,9 @@ public interface HttpRequest {
     /** Returns the method, such as {@code GET}. */
     String getMethod();
 
+    /** Returns the part of the decoded path that selected the servlet. */
+    String getServletPath();
+
     /** Returns the decoded path after the servlet's own, or null if there is none. */
     @Nullable
     String getPathInfo();

@@ -4,6 +4,7 @@ import io.ngrid.spi.http.HttpRequest;
 import io.ngrid.spi.http.HttpResponse;
 import io.ngrid.spi.http.Whiteboard;
 import java.net.HttpURLConnection;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -33,7 +34,10 @@ public final class RootRedirect {
     }
 
     private static void redirect(HttpRequest request, HttpResponse response) {
-        if (request.getMethod().equals("GET") || request.getMethod().equals("HEAD")) {
+        String path = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
+        if (path.length() > 1) { // Pax Web 8 treats the empty pattern as the default servlet
+            response.setStatus(HttpURLConnection.HTTP_NOT_FOUND);
+        } else if (request.getMethod().equals("GET") || request.getMethod().equals("HEAD")) {
             // A relative location keeps the scheme and the host name of a proxy.
             response.setStatus(HttpURLConnection.HTTP_MOVED_TEMP);
             response.setHeader("Location", "ngrid/");
