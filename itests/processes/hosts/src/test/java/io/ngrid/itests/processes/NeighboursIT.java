@@ -130,14 +130,17 @@ class NeighboursIT {
                         "io.netty.*;version='[4.1,5)',org.objenesis.*;version='[3,4)',io.vavr.*;version='[0.10,1)',*")
                 .writeTo(karafs.directory());
         Path reader = new TestBundle("reader").packageOf(Elements.class).writeTo(karafs.directory());
-        String features =
-                """
+        String features = """
                 <features name="neighbours" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
                   <feature name="neighbour" version="1">%s<bundle>%s</bundle></feature>
                   <feature name="reader" version="1"><bundle>%s</bundle></feature>
                   <feature name="newer-kryo" version="1">%s</feature>
                 </features>
-                """.formatted(dependencies(LIBRARIES.resolve("libraries")), neighbour.toUri(), reader.toUri(), dependencies(newerKryo()));
+                """.formatted(
+                        dependencies(LIBRARIES.resolve("libraries")),
+                        neighbour.toUri(),
+                        reader.toUri(),
+                        dependencies(newerKryo()));
         return Files.writeString(karafs.directory().resolve("features.xml"), features);
     }
 
