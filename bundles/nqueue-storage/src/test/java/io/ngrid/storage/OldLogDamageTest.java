@@ -230,7 +230,7 @@ class OldLogDamageTest {
                 }
             });
             try {
-                var unused = open(disk).openGroup();
+                var _ = open(disk).openGroup();
             } catch (StorageException e) {
                 assertThat(after).as(e.toString()).isNotEmpty();
             }

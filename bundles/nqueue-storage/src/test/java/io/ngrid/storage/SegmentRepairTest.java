@@ -50,7 +50,7 @@ class SegmentRepairTest {
 
     /** Finds all damage, and schedules its repair with the bodies that the peers have. */
     private static void schedule(GroupModel model, boolean peersHaveIt) {
-        var unused = model.group.verify(file -> {});
+        var _ = model.group.verify(file -> {});
         Repairs repairs = model.group.repairs();
         for (Repairs.DamagedFile file : repairs.files()) {
             List<Long> missing = repairs.missing(file, model.liveBodies());
@@ -136,7 +136,7 @@ class SegmentRepairTest {
         for (int i = 0; i < 10; i++) {
             model.offer(25);
         }
-        var unused = model.publishCheckpoint(false);
+        var _ = model.publishCheckpoint(false);
         assertThat(flip(model, DAMAGED)).endsWith(".body");
         assertThat(model.group.verify(file -> {}).files())
                 .anyMatch(file -> file.note().contains("harmless damage"));

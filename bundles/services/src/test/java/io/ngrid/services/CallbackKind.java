@@ -216,7 +216,7 @@ enum CallbackKind {
                         map.values().removeIf(value -> function.apply(value).isEmpty()));
             case TO_ARRAY ->
                 new Installed(() -> {
-                    var unused =
+                    var _ =
                             queue.toArray(size -> new String[function.apply("").length()]);
                 });
             case PROGRESS ->

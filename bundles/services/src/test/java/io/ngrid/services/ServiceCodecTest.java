@@ -200,7 +200,7 @@ class ServiceCodecTest {
 
     @Test
     void pollWaitsForTheNextCodecIfItsOwnHasStopped() throws Exception {
-        var unused = registerStopping();
+        var _ = registerStopping();
         offerElsewhere("a");
         FutureTask<String> poll = blockedIn("recover", orders::poll);
         register(2, new Text("new "));

@@ -564,7 +564,7 @@ class TopicListenersTest {
         ((BundleAware) node).awaitCatalog();
         grid.bindNode((NGridNode) counting, Map.of());
         for (int i = 0; i < 50; i++) {
-            var unused = new Probe(Map.of("ngrid.subscription", "s" + i));
+            var _ = new Probe(Map.of("ngrid.subscription", "s" + i));
         }
         await().atMost(Timeouts.HANG).until(() -> topic().subscriptions().size() == 50);
         node.createQueue(QueueSettings.of("last", "string"));

@@ -86,7 +86,7 @@ class BackupConditionsTest {
     void everyChannelShowsTheSizeOfTheLog() throws Exception {
         try (WatchedNode watched = new WatchedNode(config().build(), new MemoryDisk(1))) {
             watched.node.queue("documents", Codecs.bytes()).add(new byte[100_000]);
-            var unused = watched.view.statusNow();
+            var _ = watched.view.statusNow();
             long bytes = watched.view.figures().get(Figure.LOG_BYTES);
 
             assertThat(bytes).isBetween(100_000L, 110_000L);

@@ -185,7 +185,7 @@ class LiveConditionsTest {
         watched.awaitEndOf("shortage");
 
         watched.disk.holdForces();
-        var unused = queue.offerAsync(new byte[1]);
+        var _ = queue.offerAsync(new byte[1]);
         watched.awaitFinding("disk-slow", "node-1");
         watched.disk.releaseForces();
 
@@ -281,7 +281,7 @@ class LiveConditionsTest {
     @Observes(findings = "leases-endangered")
     void slowRenewals() throws Exception {
         WatchedNode watched = start(config(1, 1));
-        var unused = watched.node.lock("job").acquire();
+        var _ = watched.node.lock("job").acquire();
 
         watched.disk.holdForces();
 

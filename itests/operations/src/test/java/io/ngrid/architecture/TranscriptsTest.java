@@ -125,7 +125,7 @@ class TranscriptsTest {
         node.queue("orders", Codecs.string()).add("ORD-4711");
         node.queue("mail", Codecs.string()).add("hello");
         node.map("sessions", Codecs.string(), Codecs.string()).put("ann", "1");
-        var unused = node.schedule(
+        var _ = node.schedule(
                 Schedule.of("nightly-report", "0 0 29 2 *", ZoneId.of("UTC")),
                 node.queue("reports", Codecs.string()).offering("report"));
         OperatorShell.run(management, "ngrid:queue-pause orders"); // gives an event and a finding

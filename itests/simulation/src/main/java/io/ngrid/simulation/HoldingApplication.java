@@ -353,7 +353,7 @@ final class HoldingApplication {
 
     private void close(Handle handle) {
         Stored stored = find(handle.state.lease());
-        var unused = handle.state.close(now(), clusterId(), stored, isOurs(stored));
+        var _ = handle.state.close(now(), clusterId(), stored, isOurs(stored));
         handle.closed = true;
         observe(handle);
     }
@@ -388,7 +388,7 @@ final class HoldingApplication {
             CompletableFuture<GridClient.WriteResult> call, BiConsumer<@Nullable Result, @Nullable Throwable> onEnd) {
         CompletableFuture<Result> outcome = new CompletableFuture<>();
         pending.add(outcome);
-        var unused = outcome.whenComplete((result, error) -> {
+        var _ = outcome.whenComplete((result, error) -> {
             pending.remove(outcome);
             try {
                 onEnd.accept(result, error);
@@ -396,7 +396,7 @@ final class HoldingApplication {
                 monitor.fail("[S4]", "an application on " + node + " cannot handle " + result + ": " + e);
             }
         });
-        var unusedCall = call.whenComplete((done, error) -> {
+        var _ = call.whenComplete((done, error) -> {
             if (error == null) {
                 outcome.complete(done.result());
             } else {

@@ -57,7 +57,7 @@ final class LoadCaller {
         for (due += callsPerStep; due >= 1 && mayCall(); due--) {
             pending++;
             SimulatedNode called = node;
-            var unused = call().whenComplete((result, error) -> {
+            var _ = call().whenComplete((result, error) -> {
                 if (called != node) {
                     return;
                 }

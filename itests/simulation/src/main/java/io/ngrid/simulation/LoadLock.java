@@ -31,7 +31,7 @@ final class LoadLock {
     private void step() {
         long now = cluster.time().now();
         if (node.isUp() && !node.isPaused() && isHeld() && timer.isDue(now)) {
-            var unused = timer.renew(
+            var _ = timer.renew(
                     now,
                     () -> node.client().renew(renewal, renewal.leaseNanos()).thenAccept(done -> {
                         if (done.flag()) {

@@ -138,7 +138,7 @@ final class LockWorkload {
         } else if (kind < 6) {
             write(holder);
         } else if (holder.timer.isDue(now)) {
-            var unused = holder.timer.renew(now, () -> renew(holder, now));
+            var _ = holder.timer.renew(now, () -> renew(holder, now));
         }
     }
 

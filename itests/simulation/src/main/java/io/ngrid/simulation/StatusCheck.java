@@ -73,7 +73,7 @@ final class StatusCheck {
     void failNextFsync(SimulatedNode node, String queue) {
         node.diskFault(true);
         node.disk().failForce(path -> true, 1);
-        var unused = node.client().write(new CatalogAction.CreateQueue(QueueSettings.of(queue, "bytes")), SECOND);
+        var _ = node.client().write(new CatalogAction.CreateQueue(QueueSettings.of(queue, "bytes")), SECOND);
     }
 
     /** Runs until the cluster is stable, then compares. */

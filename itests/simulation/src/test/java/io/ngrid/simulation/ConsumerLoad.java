@@ -64,7 +64,7 @@ final class ConsumerLoad {
     }
 
     private void consume(Function<GridClient, CompletableFuture<WriteResult>> call) {
-        var unused = call.apply(follower.client()).whenComplete((result, error) -> {
+        var _ = call.apply(follower.client()).whenComplete((result, error) -> {
             if (error == null) {
                 consumedBytes += Action.totalBytes(result.bodies());
             } else {
@@ -84,7 +84,7 @@ final class ConsumerLoad {
             CompletableFuture<?> call = puts
                     ? follower.client().write(put, timeout)
                     : follower.client().read(new Query.Get("sessions", key), timeout);
-            var unused = call.whenComplete((result, error) -> {
+            var _ = call.whenComplete((result, error) -> {
                 pendingCalls--;
                 smallCalls++;
                 slowestSmallCallNanos =

@@ -45,7 +45,7 @@ class CostTest {
     /** Loading and linking classes allocates too, and must not count if this test class runs first. */
     @BeforeAll
     static void loadClasses() {
-        var unused = new CostTest().offers(1_000);
+        var _ = new CostTest().offers(1_000);
     }
 
     private Cost now() {

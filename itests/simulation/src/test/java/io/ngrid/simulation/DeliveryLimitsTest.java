@@ -93,7 +93,7 @@ class DeliveryLimitsTest {
 
     /** Asks for more after it has handled a batch. */
     private void consume(SimulatedNode node, int max) {
-        var unused = node.client()
+        var _ = node.client()
                 .receiveWaiting(new DeliveryAction.Receive(QUEUE, max, 10 * SECOND), 30 * SECOND, TIMEOUT)
                 .thenAccept(response -> {
                     Result.Received received = (Result.Received) response.result();
@@ -112,7 +112,7 @@ class DeliveryLimitsTest {
 
     private static void acknowledge(SimulatedNode node, Result.Received received, long sequence) {
         DeliveryRef id = new DeliveryRef(QUEUE, received.queue(), sequence, received.receipt());
-        var unused = node.client().writeWithNext(new DeliveryAction.Ack(id), TIMEOUT);
+        var _ = node.client().writeWithNext(new DeliveryAction.Ack(id), TIMEOUT);
     }
 
     private long committed() {
@@ -262,7 +262,7 @@ class DeliveryLimitsTest {
         }
         SimulatedNode leader = cluster.awaitLeader();
         QueueSettings concurrent = fair("key.rate", "1/1m", "key.in.flight.max", "2");
-        var unused = leader.client().write(new CatalogAction.DefineQueue(concurrent, true), TIMEOUT);
+        var _ = leader.client().write(new CatalogAction.DefineQueue(concurrent, true), TIMEOUT);
         cluster.time().runUntil(this::isConverting, SECOND);
         leader.crash(Loss.NONE);
 

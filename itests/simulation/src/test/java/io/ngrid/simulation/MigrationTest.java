@@ -163,7 +163,7 @@ class MigrationTest {
                     node.crashAt(1 + random.nextInt(12), Loss.RANDOM);
                 }
                 if (node.isUp() && !node.isPaused()) {
-                    var unused = create(node, "round-" + round);
+                    var _ = create(node, "round-" + round);
                 }
             }
             cluster.time().runFor(SECOND / 2);

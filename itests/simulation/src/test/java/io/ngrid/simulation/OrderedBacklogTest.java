@@ -50,7 +50,7 @@ class OrderedBacklogTest {
 
     /** Like a consumer with prefetch, it asks for the next element before it has handled the current one. */
     private void consume(SimulatedNode node) {
-        var unused = node.client()
+        var _ = node.client()
                 .receiveWaiting(new DeliveryAction.Receive(QUEUE, 1, 10 * SECOND, false), 60 * SECOND, 20 * SECOND)
                 .thenAccept(response -> {
                     Result.Received received = (Result.Received) response.result();
@@ -73,7 +73,7 @@ class OrderedBacklogTest {
         handled.add(id.sequence());
         handlers.add(node);
         Action ack = new DeliveryAction.Ack(id);
-        var unused = inStep
+        var _ = inStep
                 ? node.client().write(new CompositeAction.Atomically(List.of(), List.of(ack)), 20 * SECOND)
                 : node.client().writeWithNext(ack, 20 * SECOND);
     }

@@ -111,7 +111,7 @@ class ReplicaBodiesTest implements ReplicaBodies.Host {
     void slowReadFallsBackAndIsThenIgnored() {
         receiveAbridged(result(1, QUEUE));
         now = WAIT;
-        var unused = replica.tick();
+        var _ = replica.tick();
         reads.remove().done.accept(BODIES);
 
         assertThat(events).containsExactly("resend 1");
@@ -153,7 +153,7 @@ class ReplicaBodiesTest implements ReplicaBodies.Host {
         reads.remove().failed.run();
         replica.onResponse(result(2, QUEUE));
         settled.add(1L);
-        var unused = replica.tick();
+        var _ = replica.tick();
 
         assertThat(events).containsExactly("resend 1", "result 2");
     }

@@ -302,7 +302,7 @@ class ReplicaReadTest {
                 yield () -> follower.is(NodeState.DEGRADED);
             }
             case REMOVAL -> {
-                var unused = leader.change(operations -> operations.remove(follower.id()));
+                var _ = leader.change(operations -> operations.remove(follower.id()));
                 yield () -> follower.is(NodeState.REFUSED);
             }
             case CLOSE -> {
@@ -310,7 +310,7 @@ class ReplicaReadTest {
                 yield follower::isRetired;
             }
             case TRANSFER -> {
-                var unused = leader.change(
+                var _ = leader.change(
                         operations -> operations.transferLeadership(other.id()).thenApply(String::valueOf));
                 yield other::isLeader;
             }

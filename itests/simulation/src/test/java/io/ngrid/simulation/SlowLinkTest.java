@@ -83,7 +83,7 @@ class SlowLinkTest {
     void contactWithADeposedLeaderConfirmsNoRead() {
         start(3);
         link(1, 3).bandwidth.bytesPerSecond = Bandwidth.MEGABIT;
-        var unused = offer(cluster.node(1), 2 * MIB);
+        var _ = offer(cluster.node(1), 2 * MIB);
         cluster.time().runFor(SECOND / 2);
         List.of(link(3, 1), link(3, 2), link(2, 3)).forEach(Link::cut);
         cluster.await(offer(cluster.node(2), 1));
@@ -163,7 +163,7 @@ class SlowLinkTest {
         cluster.node(1).start();
         cluster.time().runFor(10 * SECOND);
         cluster.network().limitPorts(10 * Bandwidth.MEGABIT);
-        var unused = offer(leader, 5 * MIB);
+        var _ = offer(leader, 5 * MIB);
         cluster.time().runFor(SECOND / 2);
 
         cluster.await(

@@ -18,7 +18,7 @@ class LeaseTimerTest {
 
     private static CompletableFuture<Boolean> send(LeaseTimer timer, long now) {
         CompletableFuture<Boolean> call = new CompletableFuture<>();
-        var unused = timer.renew(now, () -> call);
+        var _ = timer.renew(now, () -> call);
         return call;
     }
 
@@ -54,7 +54,7 @@ class LeaseTimerTest {
         List<Long> sent = new ArrayList<>();
         for (long now = 0; now <= 60 * SECOND; now += SECOND) {
             if (timer.isDue(now)) {
-                var unused = send(timer, now);
+                var _ = send(timer, now);
                 sent.add(now);
             }
             if (sent.contains(now - delaySeconds * SECOND)) {

@@ -92,7 +92,7 @@ class NGridManagementTest {
         try (TestCluster cluster =
                 new TestCluster(directory, 3, NGridNodes::start).start().awaitReady()) {
             MBeanServer server = MBeanServerFactory.newMBeanServer();
-            var unused = NGridManagement.start(cluster.node(2), server);
+            var _ = NGridManagement.start(cluster.node(2), server);
             NodeMXBean node =
                     JMX.newMXBeanProxy(server, new ObjectName("io.ngrid:type=Node,node=node-2"), NodeMXBean.class);
             await().atMost(Timeouts.HANG)
@@ -112,7 +112,7 @@ class NGridManagementTest {
     @Test
     void closingOneOfSeveralNodesUnregistersOnlyItsBeans() throws JMException {
         try (NGridNode other = start("staying", "b")) {
-            var unused = NGridManagement.start(other);
+            var _ = NGridManagement.start(other);
             NGridManagement management;
             try (NGridNode node = start("leaving", "a")) {
                 management = NGridManagement.start(node);
@@ -139,7 +139,7 @@ class NGridManagementTest {
             first.close();
             assertThat(beansOf(PLATFORM, "again")).isEmpty();
 
-            var unused = NGridManagement.start(node);
+            var _ = NGridManagement.start(node);
             first.close();
 
             assertThat(beansOf(PLATFORM, "again")).hasSize(2);
@@ -151,7 +151,7 @@ class NGridManagementTest {
     void secondManagementOfANodeOrNameIsRefusedWithoutHarm() throws JMException {
         MBeanServer own = MBeanServerFactory.newMBeanServer();
         try (NGridNode node = start("twin", "a")) {
-            var unused = NGridManagement.start(node);
+            var _ = NGridManagement.start(node);
             try (NGridNode twin = start("twin", "b")) {
                 assertThatThrownBy(() -> NGridManagement.start(node, own))
                         .isInstanceOf(ConfigurationException.class)
@@ -160,7 +160,7 @@ class NGridManagementTest {
                         .isInstanceOf(ConfigurationException.class)
                         .hasMessageContaining("different MBean servers");
 
-                var unusedTwin = NGridManagement.start(twin, own);
+                var _ = NGridManagement.start(twin, own);
                 assertThat(beansOf(own, "twin")).hasSize(2);
             }
 

@@ -92,7 +92,7 @@ class H2OutboxTest extends OutboxContract {
             offerAll(outbox, orders, List.of("sent"));
             awaitRows(0);
             outbox.close();
-            var unused = ((NodeView) lost).backup(backup, progress -> {});
+            var _ = ((NodeView) lost).backup(backup, progress -> {});
             offerAll(outbox, orders, List.of("waiting"));
             formerId = lost.clusterId().orElseThrow();
         }
@@ -145,7 +145,7 @@ class H2OutboxTest extends OutboxContract {
     void aDestinationThatIsNoNameNeverReachesAQuery() throws Exception {
         offerAll(withoutRelay(), jobs, List.of("a", "b"));
         database.execute("UPDATE ngrid_outbox SET destination = 'o''clock' WHERE id = 1");
-        var unused = start();
+        var _ = start();
 
         awaitRows(1);
         assertThat(content(jobs)).containsExactly("b");
@@ -164,7 +164,7 @@ class H2OutboxTest extends OutboxContract {
 
             await().until(() -> database.rows() + second.rows() == 0);
             assertThat(jobs).hasSize(40);
-            var unused = start();
+            var _ = start();
             await().until(() -> Outboxes.statuses().size() == 2);
             two.close();
         }

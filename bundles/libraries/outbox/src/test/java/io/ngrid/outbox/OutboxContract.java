@@ -345,7 +345,7 @@ abstract class OutboxContract {
                 update.executeUpdate();
             }
         });
-        var unused = start();
+        var _ = start();
 
         awaitRows(2);
         assertThat(content(jobs)).containsExactly("a1", "b1");
@@ -366,7 +366,7 @@ abstract class OutboxContract {
         offerAll(inserts, gone, numbers(3));
         offerAll(inserts, jobs, numbers(3));
         node.deleteQueue("gone", true);
-        var unused = start();
+        var _ = start();
 
         awaitRows(3);
         assertThat(content(jobs)).isEqualTo(numbers(3));
@@ -394,7 +394,7 @@ abstract class OutboxContract {
 
         grid.advance(Duration.ofDays(400));
         grid.restart();
-        var unused = start(grid.node(), database.pool);
+        var _ = start(grid.node(), database.pool);
         awaitRows(0);
         assertThat(grid.queue("jobs", Codecs.string())).isEmpty();
     }
@@ -513,7 +513,7 @@ abstract class OutboxContract {
         }
         database.execute("UPDATE ngrid_outbox SET created_at = created_at - 61000");
         try (LogCapture log = LogCapture.start()) {
-            var unused = start();
+            var _ = start();
             await().until(() -> !log.linesWith("another cluster").isEmpty());
             assertThat(status().rows()).isEqualTo(3);
             assertThat(jobs).isEmpty();
@@ -533,7 +533,7 @@ abstract class OutboxContract {
         database.createTables();
 
         offerAll(first, jobs, List.of("new"));
-        var unused = start();
+        var _ = start();
         awaitRows(0);
         assertThat(content(jobs)).containsExactly("old", "new");
     }

@@ -273,7 +273,7 @@ class LifecycleTest {
         QueueSettings mail = QueueSettings.of("mail", "string");
         QueueSettings slow = mail.with(mail.deliveries().withOption("delivery.rate", "1/1s"));
 
-        var unused = mailAfterStart(node, "ngrid.queue.mail.delivery.rate=5/1s\nngrid.queue.mail.capacity=9");
+        var _ = mailAfterStart(node, "ngrid.queue.mail.delivery.rate=5/1s\nngrid.queue.mail.capacity=9");
         assertThat(mailAfterStart(node, "ngrid.queue.mail.delivery.rate=1/1s")).isEqualTo(slow);
         try (var context = run(beans -> {}, node, "ngrid.queue.mail.delivery.rate=1/1s")) {
             context.getBean(NGridNode.class).changeQueue(mail);

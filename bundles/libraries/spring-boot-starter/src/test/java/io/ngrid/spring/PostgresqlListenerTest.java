@@ -32,7 +32,7 @@ class PostgresqlListenerTest {
             DistributedQueue<String> output = context.getBean(NGridNode.class).queue("out", Codecs.string());
             var handler = new ListenerTransactionTest.Handler(delivery -> {
                 jdbc.update("INSERT INTO seen VALUES (?)", delivery.element());
-                var unused = catchThrowable(() -> jdbc.update("INSERT INTO seen VALUES ('shared')"));
+                var _ = catchThrowable(() -> jdbc.update("INSERT INTO seen VALUES ('shared')"));
                 delivery.addToAck(output.offering(delivery.element()));
             });
             input.addAll(List.of("first", "second"));

@@ -64,7 +64,7 @@ class AddedPartsTest {
         ConsumerSettings settings =
                 ConsumerSettings.DEFAULT.withPrefetch(kind == Kind.DEFAULT || kind == Kind.BATCH ? 0 : 200);
         if (untilEmpty) {
-            var unused = grid.runUntilEmpty(orders, settings, listener);
+            var _ = grid.runUntilEmpty(orders, settings, listener);
         } else {
             grid.runUntilIdle(orders, settings, listener);
         }
@@ -229,7 +229,7 @@ class AddedPartsTest {
                     assertThatThrownBy(() -> order.addToAck(part)).hasMessageContaining("it is settled");
                 }
                 case "used" -> {
-                    var unused = order.acking();
+                    var _ = order.acking();
                     assertThatThrownBy(() -> order.addToAck(part)).hasMessageContaining("another step");
                 }
                 default -> {

@@ -87,7 +87,7 @@ class BatchWorkerTest {
             batches.add(batch.stream().map(Delivery::element).toList());
         };
 
-        var unused = grid.runUntilEmpty(orders, ConsumerSettings.DEFAULT.withPrefetch(prefetch), listener);
+        var _ = grid.runUntilEmpty(orders, ConsumerSettings.DEFAULT.withPrefetch(prefetch), listener);
 
         assertThat(batches.stream().flatMap(List::stream)).containsExactlyElementsOf(elements);
         assertThat(batches.subList(0, 12)).allMatch(batch -> batch.size() == ConsumerSettings.DEFAULT_BATCH_MAX);
@@ -97,7 +97,7 @@ class BatchWorkerTest {
     void aFailedBatchIsRepeatedOneByOneAndOnlyThoseFailuresCount() {
         DistributedQueue<String> orders = queue(DeliverySettings.UNSET.withMaxDeliveries(2), "a", "bad", "c", "d", "e");
         try (LogCapture log = LogCapture.start()) {
-            var unused = grid.runUntilEmpty(orders, WAITING, recording(batch -> failFor("bad", batch)));
+            var _ = grid.runUntilEmpty(orders, WAITING, recording(batch -> failFor("bad", batch)));
 
             assertThat(log.text()).contains("sequence=1 attempt=1 batch_size=3", "is called with each element alone");
         }
@@ -142,7 +142,7 @@ class BatchWorkerTest {
             orders.offer(element, OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
         }
 
-        var unused = grid.runUntilEmpty(orders, recorder);
+        var _ = grid.runUntilEmpty(orders, recorder);
 
         assertThat(calls).containsExactly("ax1 bx1 cx1", "ay1 by1", "az1");
     }
@@ -174,7 +174,7 @@ class BatchWorkerTest {
         DistributedQueue<String> orders =
                 queue(DeliverySettings.UNSET.withOption("in.flight.max", "2"), "a", "b", "c", "d", "e");
 
-        var unused = grid.runUntilEmpty(orders, recorder);
+        var _ = grid.runUntilEmpty(orders, recorder);
 
         assertThat(calls).containsExactly("a1 b1", "c1 d1", "e1");
     }

@@ -116,7 +116,7 @@ class ListenerRunTest {
             delivery.ack();
             seen.add(delivery.element());
             if (seen.size() < 300) {
-                var unused = queue.offerAsync("next");
+                var _ = queue.offerAsync("next");
             }
         };
         grid.runUntilIdle(queue, ConsumerSettings.DEFAULT.withConcurrency(4).withAutoPrefetch(), chain);

@@ -214,7 +214,7 @@ class TestNodeTest {
         CompletableFuture<Void> stopping = new CompletableFuture<>();
         CompletableFuture<Void> mayStop = new CompletableFuture<>();
         CompletableFuture<Void> started = new CompletableFuture<>();
-        var unused = node.singleton("job", new ClusterSingleton() {
+        var _ = node.singleton("job", new ClusterSingleton() {
             @Override
             public void start(HeldLock lock) {
                 started.complete(null);

@@ -58,7 +58,7 @@ class TimeTest {
     @Test
     void allDeadlinesHaveTakenEffectOnReturn() {
         for (int i = 0; i < 3_500; i++) {
-            var unused = queue.offerAsync("e" + i, OfferOptions.NONE.withDelay(HOUR));
+            var _ = queue.offerAsync("e" + i, OfferOptions.NONE.withDelay(HOUR));
         }
         grid.advance(HOUR);
         assertThat(queue.size()).isEqualTo(3_500);

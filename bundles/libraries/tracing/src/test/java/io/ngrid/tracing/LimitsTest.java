@@ -112,7 +112,7 @@ class LimitsTest {
         DistributedTopic<byte[]> events = traced.grid.topic("events", Codecs.bytes());
         int subscriptions = 64;
         for (int i = 1; i < subscriptions; i++) {
-            var unused = events.subscribe("s" + i, HeaderFilter.ALL);
+            var _ = events.subscribe("s" + i, HeaderFilter.ALL);
         }
         DistributedQueue<byte[]> last = events.subscribe("last", HeaderFilter.ALL);
 

@@ -258,7 +258,7 @@ class SendsTest {
     @Test
     void aScheduleDoesNotContinueTheTraceThatDefinesIt() {
         try (Scope scope = traced.request().makeCurrent()) {
-            var unused = node.schedule(Schedule.of("hourly", "0 * * * *", ZoneOffset.UTC), orders.offering("job"));
+            var _ = node.schedule(Schedule.of("hourly", "0 * * * *", ZoneOffset.UTC), orders.offering("job"));
             traced.grid.advance(Duration.ofHours(3));
         }
 

@@ -19,7 +19,7 @@ public final class VirtualLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
-        var unused = schedule(Duration.ZERO, task);
+        var _ = schedule(Duration.ZERO, task);
     }
 
     @Override

@@ -184,7 +184,7 @@ class LeaseKindsTest {
     private void blockCallbacks() {
         await().pollInterval(Duration.ofMillis(10)).until(() -> {
             Thread caller = new Thread(() -> {
-                var unused = load.getAsync("small")
+                var _ = load.getAsync("small")
                         .thenApply(value -> CallbackExecutor.isCallbackThread() && finishWork.join());
             });
             caller.start();

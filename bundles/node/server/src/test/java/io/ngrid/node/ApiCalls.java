@@ -112,7 +112,7 @@ final class ApiCalls {
     private DistributedQueue<String> queue() {
         DistributedQueue<String> queue = node.queue(name, TEXT);
         if (exists) {
-            var unused = queue.size();
+            var _ = queue.size();
         }
         return queue;
     }
@@ -120,7 +120,7 @@ final class ApiCalls {
     private DistributedMap<String, String> map() {
         DistributedMap<String, String> map = node.map(name, TEXT, TEXT);
         if (exists) {
-            var unused = map.size();
+            var _ = map.size();
         }
         return map;
     }

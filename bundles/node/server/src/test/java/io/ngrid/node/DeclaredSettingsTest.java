@@ -150,7 +150,7 @@ class DeclaredSettingsTest {
         node().catchUp();
 
         DistributedQueue<String> orders = node().queue(ORDERS.withCapacity(2), TEXT);
-        var unused = node().atomically(List.of(orders.offering("2")));
+        var _ = node().atomically(List.of(orders.offering("2")));
 
         assertThat(orders.browse(0, 9)).containsExactly("1", "2");
     }
@@ -161,7 +161,7 @@ class DeclaredSettingsTest {
                 .publish("1");
         restart();
 
-        var unused = node().topic(TopicSettings.of("news", "string").withDedupWindow(WEEK), TEXT);
+        var _ = node().topic(TopicSettings.of("news", "string").withDedupWindow(WEEK), TEXT);
 
         await().untilAsserted(() -> assertThat(node().topics())
                 .extracting(TopicSettings::dedupWindow)
@@ -265,7 +265,7 @@ class DeclaredSettingsTest {
 
         assertThatThrownBy(() -> node().topic("news", TEXT).subscribe("some", invalid))
                 .isInstanceOf(ConfigurationException.class);
-        var unused = ((BundleAware) node()).declare(edited, List.of("filter"), "file", "a.cfg");
+        var _ = ((BundleAware) node()).declare(edited, List.of("filter"), "file", "a.cfg");
 
         await().untilAsserted(() ->
                 assertThat(differences()).singleElement().asString().contains("a.cfg is refused", "invalid filter"));

@@ -392,7 +392,7 @@ class HeldEntriesTest {
 
     private void loseAnswersToPuts() {
         intercept("put", (arguments, call) -> {
-            var unused = call.get();
+            var _ = call.get();
             throw new OutcomeUnknownException("the answer was lost");
         });
     }

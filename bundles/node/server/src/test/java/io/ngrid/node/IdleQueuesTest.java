@@ -80,9 +80,8 @@ class IdleQueuesTest {
         GridClient client = node.parts.client;
         int first = waiting.size();
         for (int i = first; i < first + count; i++) {
-            var unusedQueue =
-                    client.write(new CatalogAction.CreateQueue(QueueSettings.of("queue-" + i, "bytes")), HANG_NANOS);
-            var unusedMap = client.write(
+            var _ = client.write(new CatalogAction.CreateQueue(QueueSettings.of("queue-" + i, "bytes")), HANG_NANOS);
+            var _ = client.write(
                     new CatalogAction.CreateMap(MapSettings.of("map-" + i, "string", "string")), HANG_NANOS);
         }
         for (int i = first; i < first + count; i++) {

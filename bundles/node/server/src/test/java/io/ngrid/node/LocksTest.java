@@ -385,7 +385,7 @@ class LocksTest {
     void everyNodeGetsABusyLockAlsoAfterAWaitingNodeHasStopped() throws Exception {
         TestCluster cluster = cluster(3).awaitReady();
         HeldLock first = cluster.node(3).lock("a", LONG).acquire();
-        var unused = waiting(cluster.node(1).lock("a", LONG)::acquire, new ArrayList<>());
+        var _ = waiting(cluster.node(1).lock("a", LONG)::acquire, new ArrayList<>());
         cluster.stop(1);
         CountDownLatch unsatisfied = new CountDownLatch(6);
         List<FutureTask<Integer>> counts = new ArrayList<>();

@@ -41,7 +41,7 @@ class PublicationCostsTest {
         DistributedTopic<String> topic = node.topic("orders" + tenants, Codecs.string());
         var first = topic.subscribe("s0", HeaderFilter.parse("kind=order, tenant=0"));
         for (int i = 1; i < tenants; i++) {
-            var unused = topic.subscribe("s" + i, HeaderFilter.parse("kind=order, tenant=" + i));
+            var _ = topic.subscribe("s" + i, HeaderFilter.parse("kind=order, tenant=" + i));
         }
         OfferOptions options = OfferOptions.NONE.withHeader("kind", "order").withHeader("tenant", "0");
         long least = Long.MAX_VALUE;

@@ -143,13 +143,13 @@ class StartBeforePeersTest {
     @Test
     void aScheduleCreatesItsQueueAndRuns() throws InterruptedException {
         NGridNode node = cluster.start(1);
-        var unused = node.schedule(YEARLY, node.queue("reports", LEVELS).offering("sales"));
+        var _ = node.schedule(YEARLY, node.queue("reports", LEVELS).offering("sales"));
 
         startPeers();
 
         Schedules schedules = ((Scheduler.Host) node).scheduler().admin();
         await().until(() -> !schedules.list().isEmpty());
-        var unusedTime = schedules.runNow("report");
+        var _ = schedules.runNow("report");
         assertThat(node.queue("reports", LEVELS).poll(Timeouts.HANG)).isEqualTo("sales" + FeatureLevel.OLDEST_SERVED);
     }
 
@@ -157,7 +157,7 @@ class StartBeforePeersTest {
     void aScheduleReportsAnotherClassListAndOffersNothing() {
         AtomicPart offer = reopenWithOtherClasses().offering(new Order("1"));
         NGridNode node = cluster.node(1);
-        var unused = node.schedule(YEARLY, offer);
+        var _ = node.schedule(YEARLY, offer);
 
         startPeers();
 

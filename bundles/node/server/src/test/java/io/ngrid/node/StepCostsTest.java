@@ -77,7 +77,7 @@ class StepCostsTest {
         node.catchUp();
         long before = bean.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < 10_000; i++) {
-            var unused = part.get();
+            var _ = part.get();
         }
         return (bean.getCurrentThreadAllocatedBytes() - before) / 10_000;
     }

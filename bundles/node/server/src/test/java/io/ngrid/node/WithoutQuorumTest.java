@@ -249,12 +249,11 @@ class WithoutQuorumTest {
             NGridNode node = cluster.node(3);
             for (Call call : calls()) {
                 if (call.kind() == Kind.CLOSES || call.method().getName().equals("close")) {
-                    var unused =
-                            new ApiCalls(node, call.type().getSimpleName(), true).prepare(call.type(), call.method());
+                    var _ = new ApiCalls(node, call.type().getSimpleName(), true).prepare(call.type(), call.method());
                 }
             }
             loseQuorum(cluster);
-            var unused = node.queue("new", Codecs.string()).consume(ConsumerSettings.DEFAULT, element -> {});
+            var _ = node.queue("new", Codecs.string()).consume(ConsumerSettings.DEFAULT, element -> {});
             CompletableFuture<Boolean> offer =
                     node.queue("new", Codecs.string()).offerAsync("1");
 
@@ -280,7 +279,7 @@ class WithoutQuorumTest {
     private static String outcome(FutureTask<@Nullable Object> task) {
         try {
             if (task.get(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS) instanceof CompletableFuture<?> future) {
-                var unused = future.orTimeout(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS)
+                var _ = future.orTimeout(Timeouts.HANG.toSeconds(), TimeUnit.SECONDS)
                         .join();
             }
             return "returns";

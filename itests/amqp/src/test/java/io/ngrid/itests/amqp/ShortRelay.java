@@ -13,7 +13,7 @@ final class ShortRelay implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     ShortRelay(int serverPort, int bytes) throws IOException {
-        var unused = threads.submit(() -> {
+        var _ = threads.submit(() -> {
             try (Socket client = listener.accept();
                     Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
                 var requests = threads.submit(() -> client.getInputStream().transferTo(server.getOutputStream()));

@@ -99,7 +99,7 @@ public final class OutboxBench {
         while (Duration.ofNanos(System.nanoTime() - start).toMillis() < pace.warmMillis()) {
             for (Workload workload : Workload.values()) {
                 for (int threads : THREADS) {
-                    var unused = workloads.run(workload, new LoadGenerator(threads, turn), new Histogram(3));
+                    var _ = workloads.run(workload, new LoadGenerator(threads, turn), new Histogram(3));
                 }
             }
         }

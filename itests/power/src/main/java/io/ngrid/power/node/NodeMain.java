@@ -138,7 +138,7 @@ public final class NodeMain {
     }
 
     private String applied(long index) {
-        var unused = ((NodeView) node()).statusNow(); // publishes a status that includes the caller's reads
+        var _ = ((NodeView) node()).statusNow(); // publishes a status that includes the caller's reads
         NodeStatus status = await(now -> now.leader() != null && now.applied().index() >= index);
         return status.applied().index() + " " + status.applied().hash() + " " + status.storageId();
     }

@@ -168,7 +168,7 @@ final class Cluster implements AutoCloseable {
                 .flatMap(run -> run.history.wires.stream())
                 .filter(wire -> wire.node == victim)
                 .forEach(wire -> wire.mayLoseLeases = true));
-        var unused = after(Host.Timing.NORMAL.lease().dividedBy(2)).thenRun(lapse::fire);
+        var _ = after(Host.Timing.NORMAL.lease().dividedBy(2)).thenRun(lapse::fire);
         host(victim).restartNode();
         awaitReady();
         lapse.disarm();

@@ -146,7 +146,7 @@ final class Consumers {
 
     private void awaitEnd() {
         try {
-            var unused = program.ending.await(RECEIVE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = program.ending.await(RECEIVE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             throw new IllegalStateException("The checker has ended", e);
         }

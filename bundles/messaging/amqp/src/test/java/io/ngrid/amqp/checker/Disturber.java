@@ -155,7 +155,7 @@ final class Disturber {
     /** When the proxy has a call's request, the call is waiting for the answer. */
     private Trigger whileWaiting(Trigger trigger) {
         program.proxy.beforeNextRequest(trigger::fire);
-        var unused = Cluster.after(WITHOUT_FRAME).thenRun(trigger::fire);
+        var _ = Cluster.after(WITHOUT_FRAME).thenRun(trigger::fire);
         return trigger;
     }
 }

@@ -90,7 +90,7 @@ final class Handler {
             if (job.workMillis() == Job.DURING_FAULT) {
                 run.struck.await();
             }
-            var unused = program.ending.await(job.workMillis(), TimeUnit.MILLISECONDS);
+            var _ = program.ending.await(job.workMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -107,7 +107,7 @@ class PlantedFaultsTest extends ClusterFixture {
     @Test
     void clearedInterruptFlag() {
         assertCaught(8, "The interrupt flag is cleared", FaultExample.INTERRUPTS, (target, method, arguments) -> {
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
             return Reflection.call(target, method, arguments);
         });
     }

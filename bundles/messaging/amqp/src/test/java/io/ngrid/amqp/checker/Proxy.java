@@ -97,7 +97,7 @@ final class Proxy implements AutoCloseable {
     }
 
     private void later(int millis, Runnable action) {
-        var unused = Cluster.after(Duration.ofMillis(millis))
+        var _ = Cluster.after(Duration.ofMillis(millis))
                 .thenRunAsync(
                         () -> {
                             synchronized (this) {

@@ -82,7 +82,7 @@ final class Run {
             allBusy.countDown();
         }
         // A client that is still running must not find the port of another scenario.
-        var unused = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new))
+        var _ = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((ignored, failure) -> programs.forEach(Program::dispose));
         try {
             tasks.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);

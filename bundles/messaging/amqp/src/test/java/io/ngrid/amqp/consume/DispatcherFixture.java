@@ -86,7 +86,7 @@ abstract class DispatcherFixture {
     void decide(Function<Lease, CompletableFuture<?>> decision) {
         Lease lease = client.unsettled.remove(0);
         boolean wasTaken = lease.taken;
-        var unused = decision.apply(lease);
+        var _ = decision.apply(lease);
         if (!wasTaken) {
             dispatcher.onProgress(false);
         }

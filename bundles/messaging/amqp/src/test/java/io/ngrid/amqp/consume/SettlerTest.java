@@ -57,7 +57,7 @@ class SettlerTest {
 
     @Test
     void failureCarriesItsBackoffAndNamesTheHolder() {
-        var unused = settler.fail(lease(1), Duration.ofSeconds(4), "failed");
+        var _ = settler.fail(lease(1), Duration.ofSeconds(4), "failed");
         loop.advance(0);
         Settlement sent = node.lastCall().settlements().get(0);
         assertThat(sent.delay()).hasSeconds(4);
@@ -85,7 +85,7 @@ class SettlerTest {
         settler.ackWithNext(lease(2));
         assertThat(node.flushes).isZero();
 
-        var unused = List.of(settler.ack(lease(3)), settler.ack(lease(4)));
+        var _ = List.of(settler.ack(lease(3)), settler.ack(lease(4)));
         assertThat(node.flushes).isOne();
         answer(ScriptedNode.APPLIED);
         assertThat(node.lastCall().mayWait()).isFalse();
@@ -202,7 +202,7 @@ class SettlerTest {
     @Test
     void returnedMessageTakesTheLaterOnesOfItsGroupAlong() {
         List<Lease> group = LongStream.range(0, 6).mapToObj(this::leaseInGroup).toList();
-        var unused = settler.release(group.get(1));
+        var _ = settler.release(group.get(1));
         var later = List.of(settler.ack(group.get(2)), settler.reject(group.get(3), ""), settler.expire(group.get(4)));
         settler.ackWithNext(group.get(5));
         settler.ackWithNext(group.get(0));
@@ -216,7 +216,7 @@ class SettlerTest {
     @ValueSource(booleans = {false, true})
     void onlyARejectedDeadLetterIsKeptFromItsLink(boolean deadLetter) {
         node.holdsDeadLetters = deadLetter;
-        var unused = settler.reject(lease(1), "invalid");
+        var _ = settler.reject(lease(1), "invalid");
         assertThat(refused.contains(1)).isEqualTo(deadLetter);
     }
 
@@ -231,7 +231,7 @@ class SettlerTest {
             if (step < 500 && random.nextBoolean()) {
                 long sequence = decided++;
                 var result = random.nextBoolean() ? settler.ack(lease(sequence)) : settler.release(lease(sequence));
-                var unused = result.thenRun(() -> reported.add(sequence));
+                var _ = result.thenRun(() -> reported.add(sequence));
             } else if (node.isSettling()) {
                 List<Settlement.Result> results = new ArrayList<>();
                 for (Settlement settlement : node.lastCall().settlements()) {

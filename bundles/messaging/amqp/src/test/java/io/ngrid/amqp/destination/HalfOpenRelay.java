@@ -15,15 +15,14 @@ final class HalfOpenRelay implements AutoCloseable {
     HalfOpenRelay(int serverPort) throws IOException {
         server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
         client = ClientsOnThreeNodes.inBackground(listener::accept);
-        var unused = client.thenAccept(accepted -> {
+        var _ = client.thenAccept(accepted -> {
             copy(accepted, server);
             copy(server, accepted);
         });
     }
 
     private static void copy(Socket from, Socket to) {
-        var unused =
-                ClientsOnThreeNodes.inBackground(() -> from.getInputStream().transferTo(to.getOutputStream()));
+        var _ = ClientsOnThreeNodes.inBackground(() -> from.getInputStream().transferTo(to.getOutputStream()));
     }
 
     int port() {

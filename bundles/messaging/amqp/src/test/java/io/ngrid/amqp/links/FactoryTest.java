@@ -371,7 +371,7 @@ class FactoryTest extends LinksFixture {
         network.close();
         assertThat(consumer.receive(100)).isNull();
         offline.complete(true);
-        var unused = catchThrowable(connection::close);
+        var _ = catchThrowable(connection::close);
 
         assertThat(outcome.get(HANG, TimeUnit.MILLISECONDS)).isInstanceOf(JMSException.class);
     }

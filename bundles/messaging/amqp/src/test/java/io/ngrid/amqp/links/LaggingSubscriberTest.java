@@ -31,7 +31,7 @@ class LaggingSubscriberTest extends LinksFixture {
     @Test
     void theDefaultBacklogIsOneGibibyteHoweverSmallItsMessagesAre(@TempDir Path directory) throws Exception {
         try (AmqpCluster defaults = AmqpCluster.start(directory, 1)) {
-            var unused = subscribe(defaults.jms(1).createSession());
+            var _ = subscribe(defaults.jms(1).createSession());
             await().until(() -> !defaults.server(1).connections().get(0).links().isEmpty());
             ClientLink link = defaults.server(1).connections().get(0).links().get(0);
             QueueSettings settings =

@@ -393,7 +393,7 @@ class TransactedSendsTest extends LinksFixture {
             context.createProducer().send(destination, "a");
             grant(other.name());
             try (JMSContext sibling = context.createContext(Session.AUTO_ACKNOWLEDGE)) {
-                var unused =
+                var _ =
                         sibling.createProducer(); // the connection's loop answers this after it has applied the change
             }
             context.createProducer().send(destination, "b");

@@ -93,7 +93,7 @@ class WaitingTest extends LinksFixture {
         queue.add("first");
         for (int node = 1; node <= 3; node++) {
             Session session = cluster.jms(node).createSession();
-            var unused = sendInBackground(session, session.createQueue(name), Collections.nCopies(3, "from " + node));
+            var _ = sendInBackground(session, session.createQueue(name), Collections.nCopies(3, "from " + node));
         }
         List<String> taken = new ArrayList<>();
         while (taken.size() < 7) {
@@ -111,10 +111,10 @@ class WaitingTest extends LinksFixture {
         queue.addAll(numbers(0, 5));
         for (int node = 1; node <= 3; node++) {
             Session single = cluster.jms(node).createSession();
-            var unused = sendInBackground(single, single.createQueue(name), Collections.nCopies(40, "single"));
+            var _ = sendInBackground(single, single.createQueue(name), Collections.nCopies(40, "single"));
         }
         Session session = session(Session.SESSION_TRANSACTED);
-        var unused = sendInBackground(session, session.createQueue(name), Collections.nCopies(4, "commit"));
+        var _ = sendInBackground(session, session.createQueue(name), Collections.nCopies(4, "commit"));
 
         List<String> taken = new ArrayList<>();
         while (taken.size() < 40 && !taken.contains("commit")) {

@@ -164,7 +164,7 @@ class ParsingTest {
         Samples.stored(
                 new Messages.Element(bytes, OfferOptions.NONE.withHeader("a", "b")), codec, 0, false, Samples.NOW);
         try {
-            var unused = AmqpMessage.codec().decode(bytes).text();
+            var _ = AmqpMessage.codec().decode(bytes).text();
         } catch (CodecException e) {
             assertThat(e).hasMessageContaining("not a valid AMQP message");
         }

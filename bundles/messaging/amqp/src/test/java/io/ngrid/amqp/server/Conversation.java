@@ -75,7 +75,7 @@ final class Conversation {
             new Thread(application).start();
             try (Socket client = proxy.accept()) {
                 Thread up = copy(client, server, sent);
-                var unused = copy(server, client, new ByteArrayOutputStream());
+                var _ = copy(server, client, new ByteArrayOutputStream());
                 application.get();
                 up.join();
             }

@@ -101,7 +101,7 @@ class MemoryTest extends ScriptedServer {
         start(config -> config.messageSizeMax(MESSAGE).bufferMax(BUFFER).idleTimeout(Duration.ofSeconds(2)));
         RawClient greedy = connect();
         greedy.producer(0, "hold");
-        var unused = sendInBackground(greedy, 3);
+        var _ = sendInBackground(greedy, 3);
         greedy.expectClose(AmqpError.RESOURCE_LIMIT_EXCEEDED, "buffer.max");
     }
 

@@ -187,7 +187,7 @@ final class RawClient implements AutoCloseable {
         socket.setSoTimeout(millis);
         try {
             input.mark(1);
-            var unused = input.read();
+            var _ = input.read();
             input.reset();
             return true;
         } catch (SocketTimeoutException e) {

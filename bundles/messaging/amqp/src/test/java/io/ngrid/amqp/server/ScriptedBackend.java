@@ -135,7 +135,7 @@ final class ScriptedBackend implements Backend {
         }
         if (name.equals("hold")) {
             client.budget().add(bytes.length);
-            var unused = hold.thenRunAsync(() -> client.budget().release(bytes.length), client.loop());
+            var _ = hold.thenRunAsync(() -> client.budget().release(bytes.length), client.loop());
         }
         events.add("message " + bytes.length);
         if (!name.equals("unsettled")) {

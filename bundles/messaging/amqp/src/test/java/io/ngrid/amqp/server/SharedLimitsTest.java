@@ -255,7 +255,7 @@ class SharedLimitsTest {
         opened.add(() -> done.set(true));
         Future<?> flood = background(() -> {
             while (!done.get()) {
-                var unused = sink.offerAsync(new byte[1]);
+                var _ = sink.offerAsync(new byte[1]);
                 started.incrementAndGet();
             }
         });
@@ -286,7 +286,7 @@ class SharedLimitsTest {
         eventually(() -> {
             Thread request = new Thread(() -> {
                 Thread caller = Thread.currentThread();
-                var unused = queue.offerAsync("x")
+                var _ = queue.offerAsync("x")
                         .handle((added, failure) -> failure != null
                                 ? refused.getAndSet(failure instanceof OverloadedException)
                                 : caller.equals(Thread.currentThread()) || database.join());
@@ -385,7 +385,7 @@ class SharedLimitsTest {
             long before = memory();
             RawClient client = raw();
             client.producer(0, "incomplete");
-            var unused = background(() -> client.message(0, MIB, false));
+            var _ = background(() -> client.message(0, MIB, false));
             eventually(() -> memory() >= Math.min(BUFFER, before + MIB));
         }
         return () -> null;

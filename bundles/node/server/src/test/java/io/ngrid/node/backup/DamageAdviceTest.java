@@ -141,7 +141,7 @@ class DamageAdviceTest {
             assertThat(List.of(message, report.advice(false))).allMatch(text -> text.contains(advice));
         }
         if (kind == Kind.IDENTITY) {
-            var unused = moveAside(1);
+            var _ = moveAside(1);
             cluster.start(1);
         }
         cluster.start(2);
@@ -167,7 +167,7 @@ class DamageAdviceTest {
         assertThat(remains).isEqualTo(kind == Kind.IDENTITY || kind == Kind.VOTE);
         cluster.stop(1);
         if (remains) {
-            var unused = moveAside(1);
+            var _ = moveAside(1);
             assertThat(restore(backup)).contains("restore: OK");
         }
         assertThat(start(1)).isEmpty();
@@ -204,7 +204,7 @@ class DamageAdviceTest {
         assertThat(storages()).isEqualTo(storages);
 
         cluster.stop(1);
-        var unused = moveAside(1);
+        var _ = moveAside(1);
         cluster.start(1);
         awaitVoter(1);
         assertHasEverything(1);

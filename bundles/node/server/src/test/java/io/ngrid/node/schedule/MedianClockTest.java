@@ -48,7 +48,7 @@ class MedianClockTest {
         clock.received(new NodeId("c"), 0);
         for (; seconds < 30; seconds++) {
             clock.received(new NodeId("b"), -YEAR);
-            var unused = clock.agreedMillis(3);
+            var _ = clock.agreedMillis(3);
         }
 
         assertThat(clock.agreedMillis(3)).hasValue(30_000);

@@ -199,7 +199,7 @@ class SearchTest {
                 node.queue("notes", Codecs.kryo(getClass().getClassLoader(), Order.class));
         queue.offer(new Order("ORD-1", 1));
         node.queue(QueueSettings.of("notes", "kryo"), Codecs.bytes()).offer(new byte[] {127, 127});
-        try (var unused = queue.consume(ConsumerSettings.DEFAULT, element -> {
+        try (var _ = queue.consume(ConsumerSettings.DEFAULT, element -> {
             throw new IllegalStateException("no customer");
         })) {
             await().atMost(Timeouts.HANG).until(() -> queue.deadLetters(0, 10).size() == 2);

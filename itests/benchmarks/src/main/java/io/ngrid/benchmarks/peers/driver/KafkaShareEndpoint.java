@@ -71,7 +71,7 @@ final class KafkaShareEndpoint extends KafkaEndpoint {
                 .pollDelay(Duration.ZERO)
                 .atMost(Driver.START_TIMEOUT)
                 .until(() -> {
-                    var unused = consumer.commitSync(); // the callback gets the same results
+                    var _ = consumer.commitSync(); // the callback gets the same results
                     return unconfirmed.get() == 0;
                 });
         if (refusal != null) {

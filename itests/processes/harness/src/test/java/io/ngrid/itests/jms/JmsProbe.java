@@ -169,7 +169,7 @@ public final class JmsProbe {
         try (JMSContext jms = factory.createContext()) {
             jms.createConsumer(jms.createQueue("failing")).setMessageListener(message -> {
                 try {
-                    var unused = counts.offer(message.getIntProperty("JMSXDeliveryCount"));
+                    var _ = counts.offer(message.getIntProperty("JMSXDeliveryCount"));
                 } catch (JMSException e) {
                     throw new IllegalStateException(e);
                 }

@@ -77,7 +77,7 @@ final class TopicCommands {
             Thread thread = new Thread(() -> {
                 for (int number = first; number < to; number += PUBLISHERS) {
                     String event = Integer.toString(number);
-                    var unused = retried(() -> events.publish(event, OfferOptions.NONE.withDeduplicationKey(event)));
+                    var _ = retried(() -> events.publish(event, OfferOptions.NONE.withDeduplicationKey(event)));
                     if (number == from) {
                         PlainNode.print("topic-began " + from + ".");
                     }
@@ -91,7 +91,7 @@ final class TopicCommands {
 
     private static boolean exists(NGridNode node, String queue) {
         try {
-            var unused = node.queue(queue, Codecs.string()).size();
+            var _ = node.queue(queue, Codecs.string()).size();
             return true;
         } catch (ConfigurationException deleted) {
             return false;

@@ -25,7 +25,7 @@ public final class EntryHolderProbe {
     }
 
     public void setNode(NGridNode node) throws InterruptedException {
-        var unusedLock = node.lock(LOCK).acquire();
-        var unusedEntry = node.map(MAP, Codecs.string(), Codecs.string()).hold("member", "up", Duration.ofMinutes(1));
+        var _ = node.lock(LOCK).acquire();
+        var _ = node.map(MAP, Codecs.string(), Codecs.string()).hold("member", "up", Duration.ofMinutes(1));
     }
 }

@@ -65,7 +65,7 @@ class MapIterationTest {
     void theReplicaMustIncludeTheCallersAsynchronousWrites() {
         ClusterMap<String, String> map = open();
         map.put("large", "x".repeat(10_000));
-        var unused = map.putAsync("pending", "x");
+        var _ = map.putAsync("pending", "x");
 
         assertThat(new ArrayList<>(map.keySet())).containsExactly("large", "pending");
         assertThat(replica.awaitedIndex).isEqualTo(grid.state().appliedIndex());

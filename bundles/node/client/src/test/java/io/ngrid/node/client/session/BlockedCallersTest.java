@@ -96,7 +96,7 @@ class BlockedCallersTest {
 
     /** Leaves two completed calls in the inbox. */
     private void createQueue() {
-        var unused = offer(1);
+        var _ = offer(1);
         completeCreation();
         inbox.write(1).succeed(OK);
     }
@@ -159,7 +159,7 @@ class BlockedCallersTest {
     void eventLoopCreatesAPartWithoutWaitingForItsQueue(Supplier<Threads> factory) {
         try (Threads loop = factory.get()) {
             Caller caller = Caller.on(loop.executor(), () -> {
-                var unused = queue.encodeForPart(false, level -> new byte[1]);
+                var _ = queue.encodeForPart(false, level -> new byte[1]);
             });
 
             assertThat(caller.blocks()).isFalse();
@@ -233,7 +233,7 @@ class BlockedCallersTest {
     @Test
     void callThatIsWithdrawnWhileItIsBeingSentIsCancelledByTheNode() {
         inbox.backlogLimit.set(Long.MAX_VALUE);
-        var unused = offer(LIMIT);
+        var _ = offer(LIMIT);
         Operation<WriteResult, WriteResult> second = offer(1);
         inbox.backlogLimit.set(LIMIT);
         Caller sender = Caller.start(() -> inbox.write(0).succeed(OK));

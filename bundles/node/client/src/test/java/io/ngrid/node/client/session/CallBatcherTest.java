@@ -70,7 +70,7 @@ class CallBatcherTest {
 
     @Test
     void callThatJoinsTheNextIsSentWithIt() {
-        var unused = script.offerWithNextBy(9);
+        var _ = script.offerWithNextBy(9);
         script.advanceNanos(CallBatcher.GAP_NANOS);
         assertThat(sent()).isEmpty();
         offer(9);
@@ -79,7 +79,7 @@ class CallBatcherTest {
 
     @Test
     void callThatJoinsTheNextIsSentAloneIfNoneFollows() {
-        var unused = script.offerWithNextBy(9);
+        var _ = script.offerWithNextBy(9);
         script.advanceMillis(1);
         assertThat(sent()).containsExactly(by(9));
     }
@@ -88,7 +88,7 @@ class CallBatcherTest {
     void joinedCallsOfBusyThreadsShareOneBatch() {
         for (int round = 0; round < 20; round++) {
             for (int thread = 1; thread <= 3; thread++) {
-                var unused = script.offerWithNextBy(thread);
+                var _ = script.offerWithNextBy(thread);
                 assertThat(sent()).isEmpty();
                 offer(thread);
             }

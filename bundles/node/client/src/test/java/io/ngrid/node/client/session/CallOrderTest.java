@@ -66,7 +66,7 @@ class CallOrderTest {
     void aThreadsWritesToDifferentQueuesKeepTheirOrder() {
         ClusterCalls first = handle("a");
         ClusterCalls second = handle("b");
-        var unused = List.of(offer(first, "a", 1), offer(second, "b", 2), offer(first, "a", 3));
+        var _ = List.of(offer(first, "a", 1), offer(second, "b", 2), offer(first, "a", 3));
 
         created(1);
         assertThat(sent()).isEmpty();
@@ -76,15 +76,15 @@ class CallOrderTest {
 
     @Test
     void anotherThreadWaitsOnlyForTheSameQueue() {
-        var unused = offer(handle("a"), "a", 1);
+        var _ = offer(handle("a"), "a", 1);
         onAnotherThread(() -> {
-            var unusedOffer = offer(handle("a"), "a", 2);
+            var _ = offer(handle("a"), "a", 2);
         });
         onAnotherThread(() -> {
-            var unusedOffer = offer(handle("b"), "b", 3);
+            var _ = offer(handle("b"), "b", 3);
         });
         onAnotherThread(() -> {
-            var unusedStep = new AtomicSteps(client, TIMEOUT)
+            var _ = new AtomicSteps(client, TIMEOUT)
                     .runAsync(List.of(new AtomicPart.Offer("a", new byte[1], Duration.ZERO)));
         });
 
@@ -98,7 +98,7 @@ class CallOrderTest {
     @Test
     void aFailedCreationFailsOnlyItsOwnWrites() {
         CompletableFuture<Boolean> failed = offer(handle("a"), "a", 1);
-        var unused = offer(handle("b"), "b", 2);
+        var _ = offer(handle("b"), "b", 2);
         created(1);
 
         inbox.write(0).completeExceptionally(new NoQuorumException("not executed"));
@@ -110,7 +110,7 @@ class CallOrderTest {
     @Test
     void aTaskRunsAfterTheEarlierWritesOfItsThread() {
         List<List<Integer>> seen = new ArrayList<>();
-        var unused = offer(handle("a"), "a", 1);
+        var _ = offer(handle("a"), "a", 1);
         ClusterCalls.afterEarlierCalls(client, () -> seen.add(sent()));
 
         created(0);

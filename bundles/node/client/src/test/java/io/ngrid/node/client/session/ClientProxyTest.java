@@ -697,11 +697,11 @@ class ClientProxyTest {
     void lockRenewalPrecedesTheWritesThatHaveNoSequenceYet() {
         script.connected();
         for (int i = 1; i <= 1_030; i++) {
-            var unused = script.offer("" + i);
+            var _ = script.offer("" + i);
         }
         script.sent();
         for (int i = 0; i <= SequenceWindow.RESERVED_OPERATIONS; i++) {
-            var unused = script.renewLock();
+            var _ = script.renewLock();
         }
         assertThat(script.sent()).hasSize(16).endsWith("write 1024 floor 1 renew");
 

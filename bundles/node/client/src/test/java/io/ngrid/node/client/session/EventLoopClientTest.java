@@ -75,7 +75,7 @@ class EventLoopClientTest {
         inbox.backlogLimit.set(1_000);
         assertThat(client.write(offer(1_000), HOUR)).isNotDone();
         Thread blocked = new Thread(() -> {
-            var unused = client.write(offer(1), HOUR);
+            var _ = client.write(offer(1), HOUR);
         });
         blocked.start();
         await().until(() -> blocked.getState() == Thread.State.TIMED_WAITING);
@@ -111,7 +111,7 @@ class EventLoopClientTest {
                 Codecs.bytes());
         Thread caller = new Thread(() -> {
             for (int i = 0; i < 2; i++) {
-                var unused = calls.writeAsync(offer(1_000), result -> result);
+                var _ = calls.writeAsync(offer(1_000), result -> result);
             }
         });
         caller.start();

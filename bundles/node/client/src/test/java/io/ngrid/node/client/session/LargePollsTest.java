@@ -108,7 +108,7 @@ class LargePollsTest {
 
     @Test
     void aFullHeapReturnsABatchBelowTheLimit() {
-        var unused = script.poll();
+        var _ = script.poll();
         parts(1, 1);
 
         runOutOfMemory();

@@ -98,7 +98,7 @@ class HandOverTest {
         successor.start();
         get(successorWaits);
         holder.leave(RELEASED);
-        var unused = runtime.releases.release(LOCK, RELEASED);
+        var _ = runtime.releases.release(LOCK, RELEASED);
         get(sending);
     }
 

@@ -661,7 +661,7 @@ class LeaderRequestsTest {
             script.write(2 * i + 2, new QueueAction.Offer("rated" + i, List.of(new byte[1])));
             script.commit();
         }
-        var unused = script.responses();
+        var _ = script.responses();
 
         List<Integer> costs = new ArrayList<>();
         for (int i = 0; i < 50; i++) {

@@ -12,7 +12,7 @@ public class BlueprintWorker implements QueueListener<Parcel> {
     }
 
     public void listen() {
-        var unused = seen.addListener((key, value, index) -> {
+        var _ = seen.addListener((key, value, index) -> {
             if (key.equals("probe")) {
                 seen.put("map listener", contextLoader());
             }

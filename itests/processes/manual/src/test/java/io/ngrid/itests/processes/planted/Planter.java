@@ -23,7 +23,7 @@ public class Planter {
             queue.receive(LONG, LONG).orElseThrow().reject(REASON);
         }
         queue.add("held");
-        var unused = queue.receive(LONG, LONG).orElseThrow();
+        var _ = queue.receive(LONG, LONG).orElseThrow();
         queue.offerDelayed("delayed", LONG);
     }
 }

@@ -25,7 +25,7 @@ public class StuckWork {
         }
         DistributedQueue<String> blocked = node.queue(BLOCKED, Codecs.string());
         for (int i = 1; i <= 3; i++) {
-            var unused = blocked.offer("payment-" + i, OfferOptions.NONE.withOrderingKey("account"));
+            var _ = blocked.offer("payment-" + i, OfferOptions.NONE.withOrderingKey("account"));
         }
         for (int attempt = 1; attempt <= 8; attempt++) {
             blocked.receive(LONG, LONG).orElseThrow().nack(attempt < 8 ? Duration.ZERO : LONG, "the bank is closed");
