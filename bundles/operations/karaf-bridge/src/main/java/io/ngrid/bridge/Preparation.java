@@ -157,7 +157,7 @@ public final class Preparation {
     }
 
     /** Returns the options that Karaf's JVM needs. */
-    static String jvmOptions() {
+    private static String jvmOptions() {
         try (JarFile own = new JarFile(ownJar().toFile())) {
             return own.getManifest().getMainAttributes().getValue("NGrid-Jvm-Options");
         } catch (IOException e) {

@@ -9,13 +9,10 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
-import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.InvocationHandler;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -76,23 +73,16 @@ final class Rewrites {
                             (code, _) ->
                                     code.loadConstant(ClassFile.JAVA_17_VERSION).ireturn())),
 
-            // The JVM of instance:start would refuse to start with this option.
+            // The JVM of instance:start would refuse to start.
             entry(
                     "org.apache.karaf.instance.core.internal.InstanceServiceImpl",
-                    transformingMethodBodies((code, element) -> {
-                        if (element instanceof ConstantInstruction constant
-                                && constant.constantValue().equals(" -Djava.security.manager=allow")) {
-                            code.loadConstant(" " + Preparation.jvmOptions());
-                        } else {
-                            code.with(element);
-                        }
-                    })),
+                    replaceCall("ProcessBuilder.command", Rewrites::disallowSecurityManager)),
 
             // These lack access checks.
             entry(
                     "org.apache.karaf.management.ConnectorServerFactory",
                     replaceCall("JMXConnectorServerFactory.newJMXConnectorServer", Rewrites::createGuardedConnector)),
-            entry("org.apache.karaf.shell.impl.console.ConsoleSessionImpl", filterHistory("getHistoryFile", "ofUser")));
+            entry("org.apache.karaf.shell.impl.console.ConsoleSessionImpl", replaceCall("LineReaderBuilder.variables", (code, call) -> code.invokestatic(type(NGridHistory.class), "protect", filter(Map.class)).with(call))));
 
     private Rewrites() {}
 
@@ -124,6 +114,14 @@ final class Rewrites {
                                         .insertParameterTypes(0, call.owner().asSymbol())));
     }
 
+    private static void disallowSecurityManager(CodeBuilder code, InvokeInstruction call) {
+        ClassDesc text = type(CharSequence.class);
+        code.loadConstant("-Djava.security.manager=allow")
+                .loadConstant("-Djava.security.manager=disallow")
+                .invokevirtual(type(String.class), "replace", MethodTypeDesc.of(type(String.class), text, text))
+                .with(call);
+    }
+
     private static void createGuardedConnector(CodeBuilder code, InvokeInstruction call) {
         ClassDesc factory = ClassDesc.of("org.apache.karaf.management.ConnectorServerFactory");
         code.aload(0)
@@ -132,16 +130,6 @@ final class Rewrites {
                         type(NGridConnectors.class),
                         "create",
                         call.typeSymbol().insertParameterTypes(3, type(InvocationHandler.class)));
-    }
-
-    /** Passes the path that a method returns through a method of {@link NGridHistory}. */
-    private static ClassTransform filterHistory(String method, String filter) {
-        return transformingMethodBodies(model -> model.methodName().equalsString(method), (code, element) -> {
-            if (element instanceof ReturnInstruction) {
-                code.invokestatic(type(NGridHistory.class), filter, filter(Path.class));
-            }
-            code.with(element);
-        });
     }
 
     /** @param method the simple name of a class, a dot, and the name of its method */
