@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -228,6 +229,28 @@ class ArchiveIT {
                             .takeWhile(line -> line.startsWith("#"))
                             .toList()
                             .size());
+        }
+    }
+
+    @Test
+    void everyScriptThatStartsAJvmRefusesAnOlderJava(@TempDir Path jdk) throws Exception {
+        Path java = Files.createDirectory(jdk.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho 'openjdk full version \"21.0.7+6\"' >&2\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        Set<String> others = Set.of("inc", "setenv", "contrib", "ngrid-env", "ngrid-java", "ngrid-rollout");
+        try (Stream<Path> files = Files.list(home.resolve("bin"))) {
+            assertThat(files.filter(file -> !file.getFileName().toString().contains("."))
+                            .filter(file -> !others.contains(file.getFileName().toString())))
+                    .hasSizeGreaterThan(10)
+                    .allSatisfy(script -> {
+                        ProcessBuilder command = new ProcessBuilder(script.toString()).redirectErrorStream(true);
+                        command.environment().put("JAVA_HOME", jdk.toString());
+                        Process process = command.start();
+                        assertThat(process.getInputStream())
+                                .asString(UTF_8)
+                                .contains(java + " is Java 21", "version 25 or later");
+                        assertThat(process.waitFor()).as("%s", script).isNotZero();
+                    });
         }
     }
 

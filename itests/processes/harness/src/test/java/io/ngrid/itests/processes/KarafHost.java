@@ -1,9 +1,12 @@
 package io.ngrid.itests.processes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ngrid.demo.KarafInstance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,17 +21,36 @@ record KarafHost(Path home, String framework) {
     /** The first version that NGrid supports. */
     static final KarafHost OLDEST = new KarafHost(Path.of(System.getProperty("ngrid.oldest.karaf")), "felix");
 
-    /** A Maven repository with the bundles that Karaf would download for its features scr and felix-http. */
+    /** A Maven repository with the bundles that Karaf would download for its feature felix-http. */
     static final String DOWNLOADS = "file:" + LATEST.home.resolveSibling("downloads") + "@id=downloads";
 
     KarafHost onEquinox() {
         return new KarafHost(home, "equinox");
     }
 
+    /** Copies the installation to a new directory, as it is after the download. */
+    KarafHost unpreparedCopy(Path directory) throws IOException {
+        assertThat(KarafNodes.run(new ProcessBuilder("cp", "-R", home.toString(), directory.toString())))
+                .isEmpty();
+        assertThat(runBridge("--undo", directory.toString())).contains("no longer prepared");
+        return new KarafHost(directory, framework);
+    }
+
+    static void prepare(Path home) throws IOException {
+        assertThat(runBridge(home.toString())).contains("is prepared");
+    }
+
+    private static String runBridge(String... arguments) throws IOException {
+        ProcessBuilder java = new ProcessBuilder(
+                KarafNodes.JDK.resolve("bin/java").toString(), "-jar", "../../../features/target/ngrid-karaf-bridge.jar");
+        java.command().addAll(List.of(arguments));
+        return KarafNodes.run(java);
+    }
+
     /** Selects the framework. The KAR has the feature scr of the latest Karaf only, so an older one also needs the downloads. */
     void configure(KarafInstance instance) throws IOException {
         instance.edit("custom.properties", Map.of("karaf.framework", framework));
-        if (!home.equals(LATEST.home)) {
+        if (home.equals(OLDEST.home)) {
             useRepositories(instance, DOWNLOADS);
         }
     }

@@ -72,7 +72,7 @@ final class KarafShell {
         return out.toString(StandardCharsets.UTF_8).replaceAll("\\u001b\\[[0-9;]*m", "");
     }
 
-    private static ClientSession logIn(int port, String user, String password) throws IOException {
+    static ClientSession logIn(int port, String user, String password) throws IOException {
         ClientSession session =
                 CLIENT.connect(user, "127.0.0.1", port).verify(TIMEOUT).getSession();
         try {

@@ -31,6 +31,8 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
 
     private final KarafNodes karafs = new KarafNodes();
     private final List<ShopContainer> nodes = new ArrayList<>();
+    private KarafHost host = KarafHost.LATEST;
+    private Path jdk = KarafNodes.JDK;
     private String shop = "";
     private String peers = "";
     private boolean failed = true; // until it has started
@@ -61,13 +63,25 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     /** Returns the KAR of the release. The first two nodes get the user's bundle by {@code bundle:install}, and the third by a feature that depends on NGrid. */
     Kar start(Release release, Map<String, String> settings) throws IOException {
         karafs.createDirectory();
+        return launch(release, settings, ShopContainer.shop());
+    }
+
+    /** The same on an older Java, with a Karaf that has not been prepared for Java 25, and a bundle for that Java. */
+    Kar startOn(Path olderJdk, int version, Release release, Map<String, String> settings) throws IOException {
+        karafs.createDirectory();
+        jdk = olderJdk;
+        host = host.unpreparedCopy(directory().resolve("karaf"));
+        return launch(release, settings, ShopContainer.shop().forJava(version));
+    }
+
+    private Kar launch(Release release, Map<String, String> settings, TestBundle bundle) throws IOException {
         Kar kar = ReleasedKar.assemble(release, Kar.built(), directory());
         int[] ports = Ports.free(3);
         peers = Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(", "));
         for (int port : ports) {
             boot(kar, port, settings);
         }
-        shop = "file:" + ShopContainer.buildShop(karafs.directory());
+        shop = "file:" + bundle.writeTo(karafs.directory());
         Path feature = Files.writeString(karafs.directory().resolve("shop.xml"), """
                 <features name="shop" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
                   <feature name="shop-base" version="1.0.0">
@@ -96,12 +110,17 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
     void addLearner(Kar kar, Map<String, String> settings) throws IOException {
         ShopContainer node = boot(kar, Ports.free(1)[0], settings);
         KarafNodes.awaitBoot(node.karaf());
+        installWithShop(node, kar);
+    }
+
+    void installWithShop(ShopContainer node, Kar kar) {
         node.run("kar:install file:" + kar.file() + "; feature:install ngrid; bundle:install -s " + shop);
         node.awaitWork();
     }
 
     private ShopContainer boot(Kar kar, int port, Map<String, String> settings) throws IOException {
-        ShopContainer node = new ShopContainer(karafs.stock("node-" + (nodes.size() + 1)));
+        ShopContainer node = new ShopContainer(karafs.stock("node-" + (nodes.size() + 1), host));
+        node.karaf().runOn(jdk);
         node.configure(kar, Map.of("node.id", node.id(), "port", "" + port, "peers", peers));
         // The test chooses the leader, even on a slow machine.
         node.karaf().edit("io.ngrid.node.cfg", Map.of("handback", "off", "election.timeout", "3s"));

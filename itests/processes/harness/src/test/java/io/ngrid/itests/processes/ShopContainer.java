@@ -33,13 +33,12 @@ final class ShopContainer {
     }
 
     /** The bundle has the imports that bnd derives from the API of ea0598a1 and from its Kryo. */
-    static Path buildShop(Path directory) throws IOException {
+    static TestBundle shop() {
         return new TestBundle("shop")
                 .packageOf(Order.class)
                 .header(
                         "Import-Package",
-                        "io.ngrid.api;version=\"[1.1,2)\", com.esotericsoftware.kryo.*;version=\"[5.6,6)\", *")
-                .writeTo(directory);
+                        "io.ngrid.api;version=\"[1.1,2)\", com.esotericsoftware.kryo.*;version=\"[5.6,6)\", *");
     }
 
     String id() {

@@ -5,15 +5,20 @@ import aQute.bnd.osgi.EmbeddedResource;
 import aQute.bnd.osgi.Jar;
 import java.io.File;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Builds a user's bundle from the test class path with bnd, which derives its imports and its Declarative Services descriptors. */
 final class TestBundle {
+    /** The position of the low byte in a class file. */
+    private static final int MAJOR_VERSION = 7;
+
     private final String name;
     private final Map<String, String> instructions = new LinkedHashMap<>();
     private final Map<String, String> resources = new LinkedHashMap<>();
+    private int java = Runtime.version().feature();
 
     TestBundle(String symbolicName) {
         name = symbolicName;
@@ -32,6 +37,12 @@ final class TestBundle {
     TestBundle header(String key, String value) {
         instructions.put(key, value);
         return this;
+    }
+
+    /** Marks the classes as compiled for an older Java. They must use nothing that it lacks. */
+    TestBundle forJava(int version) {
+        java = version;
+        return header("-noee", "true");
     }
 
     TestBundle resource(String path, String text) {
@@ -55,6 +66,11 @@ final class TestBundle {
                 throw new IllegalStateException("cannot build " + name + ": " + builder.getErrors());
             }
             resources.forEach((path, text) -> jar.putResource(path, new EmbeddedResource(text, 0)));
+            for (String path : jar.getResourceNames(name -> name.endsWith(".class")).toList()) {
+                byte[] type = jar.getResource(path).openInputStream().readAllBytes();
+                type[MAJOR_VERSION] = (byte) Math.min(type[MAJOR_VERSION], ClassFile.JAVA_17_VERSION + java - 17);
+                jar.putResource(path, new EmbeddedResource(type, 0));
+            }
             jar.write(file.toFile());
         } catch (IOException | RuntimeException e) {
             throw e;
