@@ -51,8 +51,8 @@ class ReferencePageTest {
 
     @Test
     void listsEveryScript() {
-        // ngrid-env is sourced by the other scripts, and each batch file is named after a script.
-        assertThat(Manual.files("(features/src/main|karaf-assembly/src/main/resources)/bin/ngrid-(?!env)[^.]*"))
+        // ngrid-env and ngrid-java are sourced by the other scripts, and each batch file is named after a script.
+        assertThat(Manual.files("(features/src/main|karaf-assembly/src/main/resources)/bin/ngrid-(?!env|java)[^.]*"))
                 .isNotEmpty()
                 .allSatisfy(script -> assertThat(page).contains("`" + script.getFileName()));
     }
