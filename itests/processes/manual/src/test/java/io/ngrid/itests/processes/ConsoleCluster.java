@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -25,9 +27,11 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Three instances of the distribution, shared by the tests of a class and its nested classes. Each test starts with a
- * healthy cluster. The users viewer, manager, admin and nobody have their name as password and as their only role.
+ * healthy cluster, and without the queues and topics of earlier tests, which would cause findings as they age. The users viewer, manager, admin and nobody have their name as password and as their only role.
  */
 final class ConsoleCluster implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    private static final Set<String> DECLARED_QUEUES = Set.of("default", "greetings");
+
     private final KarafNodes karafs = new KarafNodes();
     private List<KarafInstance> nodes = List.of();
     private boolean failed;
@@ -44,6 +48,28 @@ final class ConsoleCluster implements BeforeEachCallback, AfterEachCallback, Aft
             }
         }
         nodes.forEach(this::awaitHealthy);
+        nodes.forEach(this::awaitNoLeftovers);
+    }
+
+    /** A list can lag behind the cluster, and name what is already deleted, so only the final lists are checked. */
+    private void awaitNoLeftovers(KarafInstance node) {
+        ConsoleClient admin = client(node, "admin");
+        await(node.nodeId() + " lists nothing of earlier tests")
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> {
+                    List<String> leftovers = new ArrayList<>();
+                    for (String kind : List.of("queue", "topic")) {
+                        for (JsonNode listed : admin.get(kind + "s").get(kind + "s")) {
+                            String name = listed.get("name").asText();
+                            if (!DECLARED_QUEUES.contains(name)) {
+                                leftovers.add(name + ": "
+                                        + admin.tryPost(kind + "/delete", kind, name, "force", "true")
+                                                .body());
+                            }
+                        }
+                    }
+                    assertThat(leftovers).isEmpty();
+                });
     }
 
     @Override
@@ -76,8 +102,17 @@ final class ConsoleCluster implements BeforeEachCallback, AfterEachCallback, Aft
             node.enableHttp(ports[3]);
             node.edit("io.ngrid.node.cfg", Map.of("node.id", id, "port", "" + meshPort, "peers", peers));
             node.edit("io.ngrid.queue-greetings.cfg", Map.of("name", "greetings", "codec", "string"));
-            // A test must know the leader, so leadership must not move by itself.
-            node.edit("io.ngrid.node.cfg", Map.of("handback", "off"));
+            // A test must know the leader, so neither a handback nor a delayed thread may move leadership. Calls must
+            // time out before the page gives up.
+            node.edit(
+                    "io.ngrid.node.cfg",
+                    Map.of(
+                            "handback",
+                            "off",
+                            "election.timeout",
+                            Timeouts.ELECTION.toSeconds() + "s",
+                            "operation.timeout",
+                            "1m"));
             for (String user : List.of("viewer", "manager", "admin", "nobody")) {
                 node.edit("users.properties", Map.of(user, user + "," + user));
             }

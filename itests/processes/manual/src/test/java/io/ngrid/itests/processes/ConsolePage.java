@@ -74,7 +74,7 @@ record ConsolePage(ChromeDriver browser) {
         control(name).sendKeys(Keys.ENTER);
     }
 
-    /** The queues of other cases cause findings as they age, which can push this one out of the overview's first five. */
+    /** A busy machine causes findings about the nodes, which can push this one out of the overview's first five. */
     void showsFinding(String summary) {
         eventually(summary).untilAsserted(() -> {
             script("[...document.querySelectorAll('button')].find(b => /^Show \\d+ more$/.test(b.innerText))?.click()");
