@@ -3,18 +3,21 @@ package io.ngrid.itests.processes;
 import static io.ngrid.itests.processes.ShopContainer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.DeclarationRecord;
+import io.ngrid.node.command.DeclarationRecord.Declarer;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -137,16 +140,21 @@ class RestoreDrillIT {
         assertThat(output).contains("export: OK");
         return output.lines()
                 .filter(line -> line.startsWith("{\"queue\"") || line.startsWith("{\"map\""))
-                .map(RestoreDrillIT::withUnorderedDeclarations)
+                .map(RestoreDrillIT::withDecodedDeclarations)
                 .toList();
     }
 
-    /** The record of declarations lists the nodes in the order in which they have last started. */
-    private static String withUnorderedDeclarations(String line) {
+    /** A record lists its declarers in the order in which their nodes have last started, so they are compared by name. */
+    private static String withDecodedDeclarations(String line) {
         return Pattern.compile("(?<=\"declarations\":\")[^\"]*").matcher(line).replaceAll(match -> {
-            byte[] bytes = Base64.getDecoder().decode(match.group());
-            Arrays.sort(bytes);
-            return HexFormat.of().formatHex(bytes);
+            ByteReader in = new ByteReader(Base64.getDecoder().decode(match.group()));
+            DeclarationRecord stored = DeclarationRecord.read(in);
+            in.end();
+            List<Declarer> byName = stored.declarers().stream()
+                    .sorted(Comparator.comparing(Declarer::name))
+                    .toList();
+            return Matcher.quoteReplacement(
+                    new DeclarationRecord(stored.unrecordedBelow(), stored.keys(), byName).toString());
         });
     }
 
