@@ -15,8 +15,7 @@
   <description>The bundles with the framework, the shell and the HTTP servers of Karaf 4.5</description>
 
   <properties>
-    <!-- All versions in this file are those of this Karaf, except for the ones with a comment. -->
-    <karaf45.version>4.5.1</karaf45.version>
+    <!-- All versions in this file are those of Karaf ${karaf45.version}, except for the ones with a comment. -->
     <jetty12.version>12.1.16</jetty12.version>
     <!-- Karaf has 11.1.4, whose bundle pax-web-tomcat-common cannot be downloaded. -->
     <pax-web11.version>11.1.0</pax-web11.version>

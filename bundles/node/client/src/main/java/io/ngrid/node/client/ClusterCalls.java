@@ -117,7 +117,7 @@ public final class ClusterCalls {
             return CompletableFuture.failedFuture(e);
         }
         CompletableFuture<T> combined = new CompletableFuture<>();
-        var unused = CompletableFuture.allOf(writes.get().toArray(CompletableFuture<?>[]::new))
+        var _ = CompletableFuture.allOf(writes.get().toArray(CompletableFuture<?>[]::new))
                 .whenCompleteAsync(
                         (done, error) -> {
                             try {
@@ -329,7 +329,7 @@ public final class ClusterCalls {
                 if (!client.canServe() || deadline - System.nanoTime() <= 0) {
                     return false;
                 }
-                var unused = Uninterruptibly.until(System.nanoTime() + AVAILABILITY_CHECK_NANOS, attempt::await);
+                var _ = Uninterruptibly.until(System.nanoTime() + AVAILABILITY_CHECK_NANOS, attempt::await);
             }
             Supplier<RuntimeException> failure = attempt.failure();
             if (failure != null) {
@@ -355,7 +355,7 @@ public final class ClusterCalls {
         }
         Operation<Boolean, Boolean> marker = new Operation<>(
                 client, 0, 0, remaining -> CompletableFuture.completedFuture(true), Function.identity(), null);
-        var unused = marker.whenComplete((result, error) -> OutOfMemory.retry(task));
+        var _ = marker.whenComplete((result, error) -> OutOfMemory.retry(task));
         client.order().send(client, marker);
     }
 

@@ -31,7 +31,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -49,7 +48,6 @@ final class Installations {
 
     private final NodeView view;
     private final BundleContext karaf;
-    private final ReentrantLock lock = new ReentrantLock();
 
     /** The context is null outside Karaf. */
     Installations(NodeView view, BundleContext karaf) {
@@ -58,37 +56,32 @@ final class Installations {
     }
 
     /** See {@link io.ngrid.spi.admin.ClusterOperations#installRelease}. */
-    Path start(String file, boolean force, @Nullable String timeout, Actor actor) {
-        lock.lock();
+    synchronized Path start(String file, boolean force, @Nullable String timeout, Actor actor) {
+        Path kar = UserPaths.check(path(file.strip()));
+        long timeoutMillis = timeout == null ? Plan.DEFAULT_TIMEOUT_MILLIS : millis(timeout);
+        BundleContext context = requireInstallable();
+        Bundle installer = context.getBundle(Plan.INSTALLER);
+        if (installer != null && installer.getState() == Bundle.ACTIVE) {
+            throw refused("an installation is running on this node; its progress is in "
+                    + new Progress(Plan.directory(context)).file());
+        }
+        requireAcceptedFiles(context);
+        requireFile(kar);
+        Plan plan = new Plan(Plan.directory(context))
+                .with(Plan.PREVIOUS_VERSION, view.status().version())
+                .with(Plan.TIMEOUT_MILLIS, timeoutMillis)
+                .with(Plan.LOCKED_UNTIL_MILLIS, System.currentTimeMillis() + DistributedLock.MAX_LEASE.toMillis())
+                .with(Plan.USER, actor.user())
+                .with(Plan.CHANNEL, actor.channel().name());
         try {
-            Path kar = UserPaths.check(path(file.strip()));
-            long timeoutMillis = timeout == null ? Plan.DEFAULT_TIMEOUT_MILLIS : millis(timeout);
-            BundleContext context = requireInstallable();
-            Bundle installer = context.getBundle(Plan.INSTALLER);
-            if (installer != null && installer.getState() == Bundle.ACTIVE) {
-                throw refused("an installation is running on this node; its progress is in "
-                        + new Progress(Plan.directory(context)).file());
-            }
-            requireAcceptedFiles(context);
-            requireFile(kar);
-            Plan plan = new Plan(Plan.directory(context))
-                    .with(Plan.PREVIOUS_VERSION, view.status().version())
-                    .with(Plan.TIMEOUT_MILLIS, timeoutMillis)
-                    .with(Plan.LOCKED_UNTIL_MILLIS, System.currentTimeMillis() + DistributedLock.MAX_LEASE.toMillis())
-                    .with(Plan.USER, actor.user())
-                    .with(Plan.CHANNEL, actor.channel().name());
+            return start(context, kar, plan, force);
+        } catch (RuntimeException e) {
             try {
-                return start(context, kar, plan, force);
-            } catch (RuntimeException e) {
-                try {
-                    plan.delete();
-                } catch (IOException cleanup) {
-                    e.addSuppressed(cleanup);
-                }
-                throw e;
+                plan.delete();
+            } catch (IOException cleanup) {
+                e.addSuppressed(cleanup);
             }
-        } finally {
-            lock.unlock();
+            throw e;
         }
     }
 
@@ -304,23 +297,18 @@ final class Installations {
     }
 
     /** Releases this node's lock if it has no installer, as after bin/karaf clean. */
-    void releaseAbandonedLock() {
-        lock.lock();
+    synchronized void releaseAbandonedLock() {
+        if (karaf.getBundle(Plan.INSTALLER) != null
+                || !view.status().quorums().writesAllowed()) {
+            return;
+        }
         try {
-            if (karaf.getBundle(Plan.INSTALLER) != null
-                    || !view.status().quorums().writesAllowed()) {
-                return;
-            }
-            try {
-                new InstallationGuard(view)
-                        .holder()
-                        .filter(lock -> lock.node().equals(view.status().node().value()))
-                        .ifPresent(lock -> view.endInstallation(lock.token()));
-            } catch (NGridException e) {
-                // The next call tries again.
-            }
-        } finally {
-            lock.unlock();
+            new InstallationGuard(view)
+                    .holder()
+                    .filter(lock -> lock.node().equals(view.status().node().value()))
+                    .ifPresent(lock -> view.endInstallation(lock.token()));
+        } catch (NGridException e) {
+            // The next call tries again.
         }
     }
 

@@ -138,7 +138,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     /** A replica that still lags afterwards is examined by a later pass. */
     private void catchUp() {
-        var unused = local.stateIncluding(calls.commitIndex());
+        var _ = local.stateIncluding(calls.commitIndex());
     }
 
     @Override

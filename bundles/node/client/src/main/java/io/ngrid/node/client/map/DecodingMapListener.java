@@ -114,7 +114,7 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     /** Only the leader knows whether this node is current. Local changes are delivered while it cannot be reached. */
     private void requestCommitIndex() {
-        var unused = leaderRead.get().whenComplete((read, error) -> {
+        var _ = leaderRead.get().whenComplete((read, error) -> {
             if (error == null) {
                 subscription.reportCaughtUpFrom(read.index());
             } else {
