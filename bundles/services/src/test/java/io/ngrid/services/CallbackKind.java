@@ -216,8 +216,7 @@ enum CallbackKind {
                         map.values().removeIf(value -> function.apply(value).isEmpty()));
             case TO_ARRAY ->
                 new Installed(() -> {
-                    var _ =
-                            queue.toArray(size -> new String[function.apply("").length()]);
+                    var _ = queue.toArray(size -> new String[function.apply("").length()]);
                 });
             case PROGRESS ->
                 new Installed(() -> {

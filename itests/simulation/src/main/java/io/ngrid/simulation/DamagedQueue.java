@@ -157,8 +157,7 @@ final class DamagedQueue {
     }
 
     private <T> void await(CompletableFuture<T> call, Consumer<T> then) {
-        var _ =
-                call.thenAccept(then).whenComplete((done, error) -> require(error == null, "fails a call: " + error));
+        var _ = call.thenAccept(then).whenComplete((done, error) -> require(error == null, "fails a call: " + error));
     }
 
     private void require(boolean condition, String message) {

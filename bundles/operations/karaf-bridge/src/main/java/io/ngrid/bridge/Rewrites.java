@@ -82,7 +82,12 @@ final class Rewrites {
             entry(
                     "org.apache.karaf.management.ConnectorServerFactory",
                     replaceCall("JMXConnectorServerFactory.newJMXConnectorServer", Rewrites::createGuardedConnector)),
-            entry("org.apache.karaf.shell.impl.console.ConsoleSessionImpl", replaceCall("LineReaderBuilder.variables", (code, call) -> code.invokestatic(type(NGridHistory.class), "protect", filter(Map.class)).with(call))));
+            entry(
+                    "org.apache.karaf.shell.impl.console.ConsoleSessionImpl",
+                    replaceCall(
+                            "LineReaderBuilder.variables",
+                            (code, call) -> code.invokestatic(type(NGridHistory.class), "protect", filter(Map.class))
+                                    .with(call))));
 
     private Rewrites() {}
 

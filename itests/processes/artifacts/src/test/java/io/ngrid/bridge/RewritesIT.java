@@ -30,7 +30,8 @@ class RewritesIT {
         List<URL> jars = new ArrayList<>();
         Map<String, List<byte[]>> callers = new TreeMap<>();
         try (Stream<Path> files = Files.walk(DISTRIBUTION)) {
-            for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+            for (Path jar :
+                    files.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 jars.add(jar.toUri().toURL());
                 try (InputStream in = Files.newInputStream(jar)) {
                     findCallers(in, callers);
@@ -57,7 +58,8 @@ class RewritesIT {
             } else if (name.endsWith(".class")) {
                 byte[] bytes = zip.readAllBytes();
                 if (new String(bytes, ISO_8859_1).contains("getSubject") && callsGetSubject(bytes)) {
-                    callers.computeIfAbsent(name.replaceFirst("\\.class$", "").replace('/', '.'), _ -> new ArrayList<>())
+                    callers.computeIfAbsent(
+                                    name.replaceFirst("\\.class$", "").replace('/', '.'), _ -> new ArrayList<>())
                             .add(bytes);
                 }
             }

@@ -393,8 +393,7 @@ class TransactedSendsTest extends LinksFixture {
             context.createProducer().send(destination, "a");
             grant(other.name());
             try (JMSContext sibling = context.createContext(Session.AUTO_ACKNOWLEDGE)) {
-                var _ =
-                        sibling.createProducer(); // the connection's loop answers this after it has applied the change
+                var _ = sibling.createProducer(); // the connection's loop answers this after it has applied the change
             }
             context.createProducer().send(destination, "b");
             assertRolledBack(context::commit, "lacks the permission");

@@ -298,8 +298,7 @@ final class Installations {
 
     /** Releases this node's lock if it has no installer, as after bin/karaf clean. */
     synchronized void releaseAbandonedLock() {
-        if (karaf.getBundle(Plan.INSTALLER) != null
-                || !view.status().quorums().writesAllowed()) {
+        if (karaf.getBundle(Plan.INSTALLER) != null || !view.status().quorums().writesAllowed()) {
             return;
         }
         try {

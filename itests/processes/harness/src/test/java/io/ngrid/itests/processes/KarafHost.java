@@ -42,7 +42,9 @@ record KarafHost(Path home, String framework) {
 
     private static String runBridge(String... arguments) throws IOException {
         ProcessBuilder java = new ProcessBuilder(
-                KarafNodes.JDK.resolve("bin/java").toString(), "-jar", "../../../features/target/ngrid-karaf-bridge.jar");
+                KarafNodes.JDK.resolve("bin/java").toString(),
+                "-jar",
+                "../../../features/target/ngrid-karaf-bridge.jar");
         java.command().addAll(List.of(arguments));
         return KarafNodes.run(java);
     }

@@ -66,7 +66,8 @@ final class TestBundle {
                 throw new IllegalStateException("cannot build " + name + ": " + builder.getErrors());
             }
             resources.forEach((path, text) -> jar.putResource(path, new EmbeddedResource(text, 0)));
-            for (String path : jar.getResourceNames(name -> name.endsWith(".class")).toList()) {
+            for (String path :
+                    jar.getResourceNames(name -> name.endsWith(".class")).toList()) {
                 byte[] type = jar.getResource(path).openInputStream().readAllBytes();
                 type[MAJOR_VERSION] = (byte) Math.min(type[MAJOR_VERSION], ClassFile.JAVA_17_VERSION + java - 17);
                 jar.putResource(path, new EmbeddedResource(type, 0));

@@ -7,11 +7,11 @@ import io.ngrid.demo.KarafInstance;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.util.List;
-import org.apache.sshd.core.CoreModuleProperties;
 import javax.management.ObjectName;
 import org.apache.sshd.client.channel.ChannelSubsystem;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

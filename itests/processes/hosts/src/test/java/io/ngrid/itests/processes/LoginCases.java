@@ -66,8 +66,8 @@ abstract class LoginCases {
                         .writeTo(karafs.directory())
                         .toUri());
         eventually()
-                .untilAsserted(() -> assertThat(node.shell("probe:who; ngrid:queue-list"))
-                        .contains("<karaf>", "default"));
+                .untilAsserted(() ->
+                        assertThat(node.shell("probe:who; ngrid:queue-list")).contains("<karaf>", "default"));
         assertThat(node.file("console.log")).content().doesNotContain("WARNING:", "Error starting");
         assertThat(node.file("data/log/karaf.log")).content().doesNotContain("| ERROR |");
     }
@@ -90,8 +90,8 @@ abstract class LoginCases {
     void theShellKeepsTheLogin(String user) throws IOException {
         String own = "<" + user + ">";
         try (ShellTerminal terminal = terminal(user)) {
-            for (String line : List.of(
-                    "probe:who", "probe:who | grep '<'", "echo a | probe:who", "if { true } { probe:who }")) {
+            for (String line :
+                    List.of("probe:who", "probe:who | grep '<'", "echo a | probe:who", "if { true } { probe:who }")) {
                 assertThat(exec(user, line)).as(line).contains(own);
                 assertThat(terminal.run(line)).as(line).contains(own);
             }
@@ -192,7 +192,8 @@ abstract class LoginCases {
         eventually()
                 .untilAsserted(() -> assertThat(
                                 node.run("ngrid:event-list --no-format").lines())
-                        .anySatisfy(event -> assertThat(event).contains(queue, user).containsIgnoringCase(channel)));
+                        .anySatisfy(
+                                event -> assertThat(event).contains(queue, user).containsIgnoringCase(channel)));
     }
 
     /** Camel's access list allows everything in its domain. */

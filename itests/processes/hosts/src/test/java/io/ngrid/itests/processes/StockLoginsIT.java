@@ -27,7 +27,8 @@ class StockLoginsIT extends LoginCases {
     @Override
     void installNGrid() {
         node.run("kar:install file:" + System.getProperty("ngrid.kar")
-                + "; feature:install aries-proxy felix-http ngrid ngrid-console; bundle:install -s " + Path.of("target/org.apache.karaf.service.guard.jar").toUri());
+                + "; feature:install aries-proxy felix-http ngrid ngrid-console; bundle:install -s "
+                + Path.of("target/org.apache.karaf.service.guard.jar").toUri());
     }
 
     @Test

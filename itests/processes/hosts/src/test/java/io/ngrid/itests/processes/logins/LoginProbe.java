@@ -1,6 +1,7 @@
 package io.ngrid.itests.processes.logins;
 
 import java.security.Principal;
+import java.util.Hashtable;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -9,7 +10,6 @@ import java.util.concurrent.FutureTask;
 import java.util.function.IntSupplier;
 import javax.security.auth.Subject;
 import org.osgi.framework.BundleContext;
-import java.util.Hashtable;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -89,7 +89,8 @@ public final class LoginProbe {
         return user == null
                 ? "<none>"
                 : user.getPrincipals().stream()
-                        .filter(principal -> principal.getClass().getSimpleName().equals("UserPrincipal"))
+                        .filter(principal ->
+                                principal.getClass().getSimpleName().equals("UserPrincipal"))
                         .map(Principal::getName)
                         .map(name -> "<" + name + ">")
                         .findFirst()
