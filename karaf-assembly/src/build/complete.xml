@@ -12,10 +12,6 @@
                    replace="\1\2${sshd.version}\2\1-${sshd.version}.jar">
       <fileset dir="${home}/bin" includes="client*"/>
     </replaceregexp>
-    <replaceregexp flags="g" encoding="UTF-8" match="(pax-logging-api)([/\\])[0-9.]+[/\\]\1-[0-9.]+jar"
-                   replace="\1\2${pax.logging.version}\2\1-${pax.logging.version}.jar">
-      <fileset dir="${home}/bin" includes="instance*"/>
-    </replaceregexp>
 
     <!--
       File Install would truncate and rewrite a file after each update. A config command that reads the file at that moment erases its keys.
@@ -29,20 +25,23 @@
 
     <!-- Karaf 4.4 needs this jar and these options on Java 25. They are not in bin/setenv, which operators replace with their own. -->
     <copy file="${module}/../features/target/ngrid-karaf-bridge.jar" todir="${home}/lib/boot" overwrite="true"/>
-    <replace dir="${home}/bin" includes="client,instance,karaf" token="&quot;$${JAVA}&quot; $${JAVA_OPTS}"
+    <replace dir="${home}/bin" includes="client,karaf" token="&quot;$${JAVA}&quot; $${JAVA_OPTS}"
              value="&quot;$${JAVA}&quot; $${JAVA_OPTS} ${ngrid.karaf.jvmOptions}" failOnNoReplacements="true"/>
-    <replace dir="${home}/bin" includes="client.bat,instance.bat,karaf.bat" token="&quot;%JAVA%&quot; %JAVA_OPTS%"
+    <replace dir="${home}/bin" includes="client.bat,karaf.bat" token="&quot;%JAVA%&quot; %JAVA_OPTS%"
              value="&quot;%JAVA%&quot; %JAVA_OPTS% ${ngrid.karaf.jvmOptions}" failOnNoReplacements="true"/>
 
-    <!-- This shell runs outside OSGi, where that jar cannot adapt it. -->
+    <!-- The distribution lacks the feature instance, and this shell runs outside OSGi, where that jar cannot adapt it. -->
     <delete>
-      <fileset dir="${home}/bin" includes="shell,shell.bat"/>
+      <fileset dir="${home}/bin" includes="instance*,shell*"/>
     </delete>
 
+    <!-- Karaf would also take the JVM's note on JAVA_TOOL_OPTIONS for its version. -->
+    <replace file="${home}/bin/inc" token="'/version/ {" value="'/ version &quot;/ {" failOnNoReplacements="true"/>
+
     <!-- bin/stop and bin/status run bin/karaf. -->
-    <replace dir="${home}/bin" includes="client,instance,karaf,start" token="&#10;main &quot;$@&quot;"
+    <replace dir="${home}/bin" includes="client,karaf,start" token="&#10;main &quot;$@&quot;"
              value="&#10;. &quot;$${DIRNAME}/ngrid-java&quot;&#10;require_java&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
-    <replace dir="${home}/bin" includes="client.bat,instance.bat,karaf.bat" token="&#10;:Check_JAVA_END"
+    <replace dir="${home}/bin" includes="client.bat,karaf.bat" token="&#10;:Check_JAVA_END"
              value="&#10;:Check_JAVA_END&#13;&#10;call &quot;%DIRNAME%ngrid-java.bat&quot;&#13;&#10;if errorlevel 1 exit /b 2"
              failOnNoReplacements="true"/>
 
@@ -50,9 +49,9 @@
     <concat destfile="${home}/bin/inc" append="true">
       <fileset file="${module}/src/build/tool-options.sh"/>
     </concat>
-    <replace dir="${home}/bin" includes="client,instance,karaf" token="&#10;main &quot;$@&quot;"
+    <replace dir="${home}/bin" includes="client,karaf" token="&#10;main &quot;$@&quot;"
              value="&#10;setupToolOptions &quot;$@&quot;&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
-    <chmod dir="${home}/bin" includes="client,instance,karaf" perm="755"/>
+    <chmod dir="${home}/bin" includes="client,karaf" perm="755"/>
 
     <concat destfile="${home}/bin/inc" append="true">
       <fileset file="${module}/src/build/first-start.sh"/>

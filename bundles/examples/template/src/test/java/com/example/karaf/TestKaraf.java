@@ -66,7 +66,7 @@ final class TestKaraf {
             vmOptions(
                     "-Djava.security.manager=disallow",
                     "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
+                    "-Dsun.misc.unsafe.memory.access=allow",
                     "-Xbootclasspath/a:" + target("test-classes"), // for the launcher
                     // Pax Exam does not use bin/karaf, which has options like these.
                     "--patch-module=java.base=lib/endorsed/org.apache.karaf.specs.locator-" + version + ".jar",

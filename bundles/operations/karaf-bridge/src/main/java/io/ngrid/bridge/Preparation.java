@@ -74,7 +74,7 @@ public final class Preparation {
 
     private String prepare() throws IOException {
         String name = "Karaf " + version + " in " + home;
-        if (version.compareTo(FIRST_FOR_JAVA_25) >= 0) {
+        if (version.compareTo(FIRST_FOR_JAVA_25) >= 0 || isDistribution()) {
             return name + " runs on Java 25 as it is. Nothing was changed.";
         }
         if (version.compareTo(OLDEST) < 0) {
@@ -92,9 +92,7 @@ public final class Preparation {
     }
 
     private String undo() throws IOException {
-        // The distribution's scripts have the options themselves, and refuse an older Java.
-        Path script = home.resolve("bin/karaf");
-        if (Files.exists(script) && read(script).contains(jvmOptions())) {
+        if (isDistribution()) {
             throw new IllegalArgumentException(home + " is NGrid's distribution, which cannot run without this jar");
         }
         setLine("setenv", "");
@@ -102,6 +100,12 @@ public final class Preparation {
         return Files.deleteIfExists(mainJar.resolveSibling(JAR))
                 ? "Karaf in " + home + " is no longer prepared for Java 25."
                 : "Karaf in " + home + " was not prepared for Java 25.";
+    }
+
+    /** NGrid's distribution has the jar, and its scripts have the options. */
+    private boolean isDistribution() throws IOException {
+        Path script = home.resolve("bin/karaf");
+        return Files.exists(script) && read(script).contains(jvmOptions());
     }
 
     private static Preparation of(Path home) throws IOException {

@@ -1,6 +1,8 @@
 package io.ngrid.bridge;
 
 import static java.lang.classfile.ClassTransform.transformingMethodBodies;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_void;
 import static java.util.Map.entry;
 
 import java.lang.classfile.ClassFile;
@@ -73,6 +75,9 @@ final class Rewrites {
                             (code, _) ->
                                     code.loadConstant(ClassFile.JAVA_17_VERSION).ireturn())),
 
+            // Its bnd would make a wrapped jar for Java 25 require an unknown execution environment.
+            entry("org.ops4j.pax.swissbox.bnd.BndUtils", replaceCall("Analyzer.<init>", Rewrites::omitEnvironment)),
+
             // The JVM of instance:start would refuse to start.
             entry(
                     "org.apache.karaf.instance.core.internal.InstanceServiceImpl",
@@ -119,11 +124,19 @@ final class Rewrites {
                                         .insertParameterTypes(0, call.owner().asSymbol())));
     }
 
+    private static void omitEnvironment(CodeBuilder code, InvokeInstruction constructor) {
+        code.with(constructor)
+                .dup()
+                .loadConstant("-noee")
+                .loadConstant("true")
+                .invokevirtual(constructor.owner().asSymbol(), "setProperty", MethodTypeDesc.of(CD_void, CD_String, CD_String));
+    }
+
     private static void disallowSecurityManager(CodeBuilder code, InvokeInstruction call) {
         ClassDesc text = type(CharSequence.class);
         code.loadConstant("-Djava.security.manager=allow")
                 .loadConstant("-Djava.security.manager=disallow")
-                .invokevirtual(type(String.class), "replace", MethodTypeDesc.of(type(String.class), text, text))
+                .invokevirtual(CD_String, "replace", MethodTypeDesc.of(CD_String, text, text))
                 .with(call);
     }
 

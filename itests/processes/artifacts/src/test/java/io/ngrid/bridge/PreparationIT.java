@@ -103,6 +103,7 @@ class PreparationIT {
         install("4.4.10");
         Files.copy(Path.of("../../../karaf-assembly/target/assembly/bin/karaf"), home.resolve("bin/karaf"));
 
+        assertThat(run(0)).contains("Nothing was changed");
         assertThat(run(1, "--undo")).contains("is NGrid's distribution");
     }
 

@@ -207,9 +207,9 @@ class ArchiveIT {
 
     @Test
     void scriptsNameExistingJars() throws IOException {
-        for (String script : List.of("client", "instance", "client.bat", "instance.bat")) {
+        for (String script : List.of("client", "client.bat")) {
             String text = Files.readString(home.resolve("bin").resolve(script)).replace('\\', '/');
-            assertThat(Pattern.compile("system/org/(apache/sshd|ops4j)/\\S+\\.jar")
+            assertThat(Pattern.compile("system/org/apache/sshd/\\S+\\.jar")
                             .matcher(text)
                             .results())
                     .as(script)
@@ -241,7 +241,7 @@ class ArchiveIT {
         try (Stream<Path> files = Files.list(home.resolve("bin"))) {
             assertThat(files.filter(file -> !file.getFileName().toString().contains("."))
                             .filter(file -> !others.contains(file.getFileName().toString())))
-                    .hasSizeGreaterThan(10)
+                    .hasSizeGreaterThanOrEqualTo(10)
                     .allSatisfy(script -> {
                         ProcessBuilder command = new ProcessBuilder(script.toString()).redirectErrorStream(true);
                         command.environment().put("JAVA_HOME", jdk.toString());

@@ -29,6 +29,7 @@ class KarafStartsIT {
         ProcessBuilder script = karaf.script("karaf").redirectErrorStream(true).redirectOutput(screen.toFile());
         // An operator's JAVA_OPTS replace Karaf's own.
         script.environment().putAll(Map.of("KARAF_EXEC", "exec", "JAVA_OPTS", QuickJvm.OPTIONS + " -Xmx256m"));
+        script.environment().put("JAVA_TOOL_OPTIONS", "-Dapp.version=\"1.2\"");
         Process console = script.start();
         try {
             KarafNodes.awaitBoot(karaf);

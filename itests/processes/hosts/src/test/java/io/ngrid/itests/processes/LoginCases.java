@@ -8,7 +8,11 @@ import io.ngrid.demo.KarafInstance;
 import io.ngrid.itests.processes.logins.LoginProbe;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -247,6 +251,19 @@ abstract class LoginCases {
         }
         assertThat(node.file("etc/chosen.txt")).doesNotExist();
         assertThat(Files.readString(node.file("data/history@viewer"))).contains("echo more");
+    }
+
+    @Test
+    void aPlainJarForJava25CanBeWrapped() throws IOException {
+        Path jar = karafs.directory().resolve("plain.jar");
+        String name = Signal.class.getName().replace('.', '/') + ".class";
+        try (InputStream type = ClassLoader.getSystemResourceAsStream(name)) {
+            Kar.zip(Map.of(name, type.readAllBytes()), new JarOutputStream(Files.newOutputStream(jar), new Manifest()));
+        }
+
+        node.run("bundle:install -s 'wrap:" + jar.toUri() + "$Bundle-SymbolicName=plain'");
+
+        assertThat(node.run("bundle:status plain")).contains("Active");
     }
 
     @FunctionalInterface

@@ -74,7 +74,7 @@ class JavaChangeIT {
         List<String> activations = node.journal(Journal.ACTIVATED);
 
         assertThat(node.shell("ngrid:release-install " + release.file()))
-                .contains("the node still runs 1.12.0", "osgi.ee", "version=25");
+                .contains("nothing was installed", "this JVM cannot load its classes");
 
         assertThat(node.bundles()).isEqualTo(bundles);
         assertThat(node.journal(Journal.ACTIVATED)).isEqualTo(activations);
