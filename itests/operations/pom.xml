@@ -115,6 +115,13 @@
       <version>${karaf45.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- That release of this jar cannot be downloaded. -->
+    <dependency>
+      <groupId>org.apache.karaf.jaas</groupId>
+      <artifactId>org.apache.karaf.jaas.boot</artifactId>
+      <version>${karaf.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.cm</artifactId>

@@ -142,7 +142,8 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <artifact>org.apache.karaf.service:org.apache.karaf.service.guard:${karaf.version}</artifact>
+              <!-- The parent POM of the earlier releases cannot be downloaded. -->
+              <artifact>org.apache.karaf.service:org.apache.karaf.service.guard:4.4.11</artifact>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>

@@ -26,7 +26,7 @@ final class AsyncCall {
     private final CurrentNode nodes;
     private final Body body;
     private final long ticket;
-    private final long caller = Thread.currentThread().getId();
+    private final long caller = Thread.currentThread().threadId();
     private final long startNanos = System.nanoTime();
     private final long deadlineNanos;
     private final AsyncResult result = new AsyncResult();

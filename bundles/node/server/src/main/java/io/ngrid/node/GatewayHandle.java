@@ -256,7 +256,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     }
 
     private <T> CompletableFuture<T> onCallbackThread(CompletableFuture<T> call) {
-        long caller = Thread.currentThread().getId();
+        long caller = Thread.currentThread().threadId();
         return call.whenCompleteAsync(
                 (result, error) -> {}, task -> client().callbacks().execute(caller, 0, task));
     }

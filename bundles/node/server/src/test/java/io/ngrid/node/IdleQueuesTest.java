@@ -95,7 +95,7 @@ class IdleQueuesTest {
                 .filter(thread -> thread.getName().equals("ngrid-idle-1-loop"))
                 .findAny()
                 .orElseThrow()
-                .getId();
+                .threadId();
         long before = THREADS.getThreadAllocatedBytes(loop);
         for (int i = 0; i < ROUNDS; i++) {
             round();

@@ -69,7 +69,7 @@ class PublicationCostsTest {
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.equals(Thread.currentThread())
                     || thread.getName().matches("ngrid-.*-(loop|apply|completion).*")) {
-                bytes.put(thread.getId(), bean.getThreadAllocatedBytes(thread.getId()));
+                bytes.put(thread.threadId(), bean.getThreadAllocatedBytes(thread.threadId()));
             }
         }
         assertThat(bytes).hasSizeGreaterThan(9);

@@ -227,7 +227,7 @@ class WorkerCostsTest {
 
     private static long waits() {
         return handlers()
-                .map(thread -> ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId()))
+                .map(thread -> ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId()))
                 .filter(Objects::nonNull)
                 .mapToLong(ThreadInfo::getWaitedCount)
                 .sum();

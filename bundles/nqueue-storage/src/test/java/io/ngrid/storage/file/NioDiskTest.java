@@ -76,9 +76,9 @@ class NioDiskTest {
         long length = 16 << 20;
         try (DiskFile file = disk.open("f", true)) {
             Segments.fillWithZeros(file, 0, 1);
-            long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+            long before = threads.getThreadAllocatedBytes(Thread.currentThread().threadId());
             Segments.fillWithZeros(file, 0, length);
-            assertThat(threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before)
+            assertThat(threads.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before)
                     .isLessThan(length / 16);
             assertThat(file.size()).isEqualTo(length);
         }

@@ -149,7 +149,7 @@ public final class CallbackExecutor implements AutoCloseable {
         if (!congested) {
             return;
         }
-        long caller = Thread.currentThread().getId();
+        long caller = Thread.currentThread().threadId();
         long deadline = System.nanoTime() + (isCallbackThread() ? 0 : timeoutNanos);
         if (!Uninterruptibly.until(deadline, nanos -> awaitRoom(caller, nanos))) {
             throw overloaded();

@@ -22,7 +22,7 @@ class CallbackExecutorTest {
     private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
 
     private static long self() {
-        return Thread.currentThread().getId();
+        return Thread.currentThread().threadId();
     }
 
     private static CompletableFuture<Boolean> submit(CallbackExecutor executor, long caller) {

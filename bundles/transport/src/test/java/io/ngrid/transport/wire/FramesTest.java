@@ -176,10 +176,10 @@ class FramesTest {
                 bytes[0] = 1; // version 0 would be rejected immediately
             }
             decodeOrRefuse(type, bytes); // the first time may load classes, which allocates too
-            long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+            long before = threads.getThreadAllocatedBytes(Thread.currentThread().threadId());
             decodeOrRefuse(type, bytes);
             long allocated =
-                    threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+                    threads.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before;
             assertThat(allocated).as("%s", type).isLessThan(256 << 10);
         }
     }

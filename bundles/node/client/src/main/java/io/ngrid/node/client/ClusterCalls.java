@@ -263,7 +263,7 @@ public final class ClusterCalls {
     /** Runs application code on behalf of the current thread. */
     public Executor callbackExecutor() {
         CallbackExecutor executor = callbacks;
-        long caller = Thread.currentThread().getId();
+        long caller = Thread.currentThread().threadId();
         return executor == null ? Runnable::run : task -> executor.execute(caller, 0, task);
     }
 

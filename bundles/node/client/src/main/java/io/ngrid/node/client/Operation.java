@@ -32,7 +32,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
     private final Function<R, T> mapping;
     private final long bytes;
     private final long deadline;
-    private final long caller = Thread.currentThread().getId();
+    private final long caller = Thread.currentThread().threadId();
     private final @Nullable CallbackExecutor callbacks;
     private final @Nullable Executor loop = LoopThread.current();
 
@@ -193,7 +193,7 @@ public final class Operation<R, T extends @Nullable Object> extends CompletableF
         synchronized (this) {
             request = null;
         }
-        if (callbacks == null || caller == Thread.currentThread().getId()) {
+        if (callbacks == null || caller == Thread.currentThread().threadId()) {
             completeExceptionally(error);
         } else {
             callbacks.execute(caller, bytes, () -> completeWithError(error));

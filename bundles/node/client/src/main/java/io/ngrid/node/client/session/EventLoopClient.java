@@ -225,7 +225,7 @@ public final class EventLoopClient implements GridClient {
     }
 
     private static long currentThreadId() {
-        return Thread.currentThread().getId();
+        return Thread.currentThread().threadId();
     }
 
     @Override

@@ -220,7 +220,7 @@ class BlockedCallersTest {
         assertThat(callers).allMatch(Caller::blocks);
         for (Caller caller : callers) {
             ThreadInfo info = ManagementFactory.getThreadMXBean()
-                    .getThreadInfo(new long[] {caller.thread().getId()}, true, false)[0];
+                    .getThreadInfo(new long[] {caller.thread().threadId()}, true, false)[0];
             assertThat(info.getLockedMonitors()).isEmpty();
             assertThat(info.getStackTrace()[0].getMethodName()).isNotEqualTo("wait");
         }

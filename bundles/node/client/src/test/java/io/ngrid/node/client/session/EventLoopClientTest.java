@@ -48,7 +48,7 @@ class EventLoopClientTest {
                 inbox,
                 System::nanoTime,
                 System::nanoTime,
-                () -> Thread.currentThread().getId(),
+                () -> Thread.currentThread().threadId(),
                 maxCalls,
                 maxBytes,
                 null);
