@@ -129,7 +129,10 @@ final class Rewrites {
                 .dup()
                 .loadConstant("-noee")
                 .loadConstant("true")
-                .invokevirtual(constructor.owner().asSymbol(), "setProperty", MethodTypeDesc.of(CD_void, CD_String, CD_String));
+                .invokevirtual(
+                        constructor.owner().asSymbol(),
+                        "setProperty",
+                        MethodTypeDesc.of(CD_void, CD_String, CD_String));
     }
 
     private static void disallowSecurityManager(CodeBuilder code, InvokeInstruction call) {
