@@ -42,8 +42,9 @@
     <replace dir="${home}/bin" includes="client,karaf,start" token="&#10;main &quot;$@&quot;"
              value="&#10;. &quot;$${DIRNAME}/ngrid-java&quot;&#10;require_java&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
     <replace dir="${home}/bin" includes="client.bat,karaf.bat" token="&#10;:Check_JAVA_END"
-             value="&#10;:Check_JAVA_END&#13;&#10;call &quot;%DIRNAME%ngrid-java.bat&quot;&#13;&#10;if errorlevel 1 exit /b 2"
+             value="&#10;:Check_JAVA_END&#10;call &quot;%DIRNAME%ngrid-java.bat&quot;&#10;if errorlevel 1 exit /b 2"
              failOnNoReplacements="true"/>
+    <fixcrlf srcdir="${home}/bin" includes="client.bat,karaf.bat" eol="crlf"/>
 
     <!-- These scripts start a JVM with the options in bin/setenv, which are meant for the node. -->
     <concat destfile="${home}/bin/inc" append="true">
