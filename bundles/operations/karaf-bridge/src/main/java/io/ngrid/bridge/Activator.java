@@ -1,7 +1,10 @@
 package io.ngrid.bridge;
 
+import java.security.Provider;
+import java.security.Security;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleReference;
 import org.osgi.framework.hooks.weaving.WeavingException;
 import org.osgi.framework.hooks.weaving.WeavingHook;
 import org.osgi.framework.hooks.weaving.WovenClass;
@@ -15,6 +18,16 @@ public final class Activator implements BundleActivator {
     public void start(BundleContext context) {
         if (context.getProperty("karaf.version").startsWith("4.4.")) {
             context.registerService(WeavingHook.class, Activator::weave, null);
+            removeStaleProviders();
+        }
+    }
+
+    /** After {@code system:shutdown --reboot}, SSH would use the Bouncy Castle of the previous framework, which can load no more classes. */
+    private static void removeStaleProviders() {
+        for (Provider provider : Security.getProviders()) {
+            if (provider.getClass().getClassLoader() instanceof BundleReference) {
+                Security.removeProvider(provider.getName());
+            }
         }
     }
 
