@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.osgi.framework.Version;
 
 /** Stock Karafs, of which three are voters. Each has a producer and two workers. The tests of a class share it, because a boot takes longer than an upgrade. */
 final class ShopCluster implements TestWatcher, AfterAllCallback {
@@ -162,14 +164,20 @@ final class ShopCluster implements TestWatcher, AfterAllCallback {
                 .map(name -> name + "/" + to.version())
                 .collect(Collectors.joining(" ", "feature:install -u ", "")));
         node.releaseHandlers();
-        assertRuns(node, from, to);
+        // Kryo is a dependency of the feature, so Karaf keeps a newer one, which the older release accepts too.
+        boolean downgrade = new Version(to.version()).compareTo(new Version(from.version())) < 0;
+        assertRuns(node, from, to, url -> downgrade && url.contains("/ngrid-kryo/"));
         eventually().untilAsserted(() -> assertThat(node.threads()).doesNotContainAnyElementsOf(threads));
     }
 
     void assertRuns(ShopContainer node, Kar previous, Kar current) {
+        assertRuns(node, previous, current, _ -> false);
+    }
+
+    private void assertRuns(ShopContainer node, Kar previous, Kar current, Predicate<String> mayStay) {
         List<String> currentUrls = Kar.urls(current.features());
         List<String> replaced = Kar.urls(previous.features()).stream()
-                .filter(url -> !currentUrls.contains(url) && !isJmsApiLink(url))
+                .filter(url -> !currentUrls.contains(url) && !isJmsApiLink(url) && !mayStay.test(url))
                 .toList();
         eventually().untilAsserted(() -> {
             Map<String, String> bundles = node.bundles();
