@@ -23,7 +23,7 @@ final class CamelJobs {
     }
 
     Path bundle(int leaseSeconds, List<String> jars) throws IOException {
-        String source = Files.readString(Path.of("src/test/resources/ClusteredJobs.java.txt"))
+        String source = Files.readString(Path.of("../harness/src/test/resources/ClusteredJobs.java.txt"))
                 .replace("$JOURNALS", directory.toAbsolutePath().toString())
                 .replace("$LEASE", "" + leaseSeconds);
         return JmsPage.bundle("jobs", List.of(source), directory, jars);
