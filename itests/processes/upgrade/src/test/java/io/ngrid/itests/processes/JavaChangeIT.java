@@ -19,20 +19,20 @@ class JavaChangeIT {
     private static final int OLD_JAVA = 17;
 
     @RegisterExtension
-    final ShopCluster cluster = new ShopCluster();
+    static final ShopCluster CLUSTER = new ShopCluster();
 
-    private final List<ShopContainer> nodes = cluster.nodes();
+    private final List<ShopContainer> nodes = CLUSTER.nodes();
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // eight boots may exceed the default on a busy machine
     void eachNodeChangesItsJavaAndItsRelease() throws IOException {
         Path oldJdk = oldJdk();
         Kar built = Kar.built();
-        Kar last = cluster.startOn(oldJdk, OLD_JAVA, Release.LEVEL_15, Map.of("operation.timeout", "5m"));
+        Kar last = CLUSTER.startOn(oldJdk, OLD_JAVA, Release.LEVEL_15, Map.of("operation.timeout", "5m"));
         ShopContainer first = nodes.get(0);
 
         assertRefuses(first, built);
-        cluster.assertRuns(first, built, last);
+        CLUSTER.assertRuns(first, built, last);
 
         // All nodes share one installation, so this also shows that it can change while Karaf runs.
         KarafHost.prepare(first.karaf().home());
@@ -50,15 +50,15 @@ class JavaChangeIT {
         replaceInstallation(nodes.get(1), last, built);
 
         ShopContainer third = nodes.get(2);
-        if (cluster.leader() != third) {
+        if (CLUSTER.leader() != third) {
             third.run("ngrid:leader-transfer " + third.id());
         }
-        assertThat(javaOf(cluster.leader())).isEqualTo(OLD_JAVA);
+        assertThat(javaOf(CLUSTER.leader())).isEqualTo(OLD_JAVA);
         nodes.forEach(ShopContainer::awaitWork);
         restart(third, KarafNodes.JDK);
         install(third, last, built);
 
-        cluster.assertNothingLostAndEachOrderBilledOnce();
+        CLUSTER.assertNothingLostAndEachOrderBilledOnce();
     }
 
     private static Path oldJdk() {
@@ -97,7 +97,7 @@ class JavaChangeIT {
 
     private void install(ShopContainer node, Kar from, Kar to) {
         assertThat(node.run("ngrid:release-install " + to.file())).contains("OK: the node runs " + to.version());
-        cluster.assertRuns(node, from, to);
+        CLUSTER.assertRuns(node, from, to);
     }
 
     /** Like {@code ngrid-run}, it keeps no bundle, so that the new release on the new Java opens what the old one has written. */
@@ -109,7 +109,7 @@ class JavaChangeIT {
         node.karaf().runOn(KarafNodes.JDK);
         node.karaf().start();
         KarafNodes.awaitBoot(node.karaf());
-        cluster.installWithShop(node, to);
-        cluster.assertRuns(node, from, to);
+        CLUSTER.installWithShop(node, to);
+        CLUSTER.assertRuns(node, from, to);
     }
 }
