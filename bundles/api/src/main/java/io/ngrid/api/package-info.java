@@ -49,7 +49,7 @@
  * {@link io.ngrid.api.Names} validates names, and {@link io.ngrid.api.Printable} sanitizes text for logs.
  */
 @Export
-@Version("1.12.0")
+@Version("1.13.0")
 @NullMarked
 package io.ngrid.api;
 
