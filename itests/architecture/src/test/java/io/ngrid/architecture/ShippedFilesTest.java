@@ -58,8 +58,8 @@ class ShippedFilesTest {
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .count();
         assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
-                .as("one key for each field but the authenticator, the roles, the policies and strictAccess")
-                .hasSize((int) settings - 4);
+                .as("one key for each field but the authenticator, the roles and the policies")
+                .hasSize((int) settings - 3);
     }
 
     /** Only the lines of the file grant permissions, and an upgrade keeps the file. */

@@ -68,7 +68,6 @@ public final class AmqpConfig {
     private final boolean deduplicateByMessageId;
     private final List<String> textAsData;
     private final boolean autoCreate;
-    private final boolean strictAccess;
     private final Duration loginCheckInterval;
 
     private AmqpConfig(Builder builder) {
@@ -109,7 +108,6 @@ public final class AmqpConfig {
         deduplicateByMessageId = builder.deduplicateByMessageId;
         textAsData = checkedPatterns("text.as.data", builder.textAsData);
         autoCreate = builder.autoCreate;
-        strictAccess = builder.strictAccess;
         loginCheckInterval = inRange("login.check.interval", builder.loginCheckInterval, Duration.ZERO, DAY);
         if (host.isBlank()) {
             throw invalid("host", host, "a host name or address");
@@ -202,16 +200,6 @@ public final class AmqpConfig {
      */
     public List<String> patterns(String role, Permission permission) {
         return grants.patterns(role, permission);
-    }
-
-    /**
-     * Returns the value of {@code strict.access}, which is true by default. Access is strict with either value, and the server reports
-     * {@code false} as a finding.
-     *
-     * @since 1.6
-     */
-    public boolean strictAccess() {
-        return strictAccess;
     }
 
     /**
@@ -453,7 +441,6 @@ public final class AmqpConfig {
         private boolean deduplicateByMessageId;
         private List<String> textAsData = List.of();
         private boolean autoCreate = true;
-        private boolean strictAccess = true;
         private Duration loginCheckInterval = Duration.ofSeconds(10);
 
         private Builder() {}
@@ -488,16 +475,6 @@ public final class AmqpConfig {
             keys.put("pattern", pattern);
             checked = checked.with(Policy.read(new ConfigFile(keys)));
             policies.add(Map.copyOf(keys));
-            return this;
-        }
-
-        /**
-         * Does not change the rules, because access is always strict; see {@link AmqpConfig#strictAccess()}.
-         *
-         * @since 1.6
-         */
-        public Builder strictAccess(boolean value) {
-            strictAccess = value;
             return this;
         }
 

@@ -230,9 +230,7 @@ final class AmqpSettings {
     private void readFixedKeys(Builder config) {
         SECTIONS.forEach(section -> section.keys().forEach(key -> key.reader().accept(file, config)));
         // The key has no effect, so it is in no section. The files of earlier releases have it.
-        ConfigKey.withoutComment("strict.access", Value.FLAG, Builder::strictAccess)
-                .reader()
-                .accept(file, config);
+        var _ = file.read("strict.access", Value.text("text"));
     }
 
     private void readRole(String key, Grants grants) {

@@ -75,7 +75,6 @@ class AmqpConfigTest {
         "prot,1,prot is not a setting",
         "prot,'',prot is not a setting",
         "role.a.send,${env:UNSET},${env:UNSET} has no value",
-        "strict.access,ture,strict.access = ture is not allowed",
         "role.a.read,*,role.a.read is not a setting",
         "role.a.send,topic:news,role.a.send = topic:news is not allowed",
         "role.a.send,sales.>,only wildcard",

@@ -279,12 +279,6 @@ public enum FindingType {
             "Replace its key store; the node reloads it without a restart. With an expired certificate it cannot reconnect."),
 
     // These concern the setup.
-    ACCESS_NOT_STRICT(
-            Section.CLIENT_WARNING,
-            "An AMQP server is configured with `strict.access = false`, which it ignores. Its [permissions](../jms/permissions.md)"
-                    + " always apply.",
-            "Remove strict.access from etc/io.ngrid.amqp.cfg, the variable NGRID_AMQP_STRICT_ACCESS, or the call of strictAccess."
-                    + " If a client is refused, grant the permission that the log names."),
     DEFAULT_PASSWORD(
             Section.CONFIGURATION_WARNING,
             "A node's `etc/users.properties` has the user `karaf` with the password `karaf`. NGrid's AMQP server, console and HTTP"

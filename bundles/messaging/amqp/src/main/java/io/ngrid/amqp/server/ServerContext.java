@@ -3,7 +3,6 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.link.Refusal;
-import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
@@ -85,20 +84,8 @@ final class ServerContext {
     }
 
     List<NodeCondition> warnings() {
-        return Stream.of(
-                        ignoredSetting().stream(),
-                        events.loginFailures().warnings().stream(),
-                        events.missed().warning().stream())
-                .flatMap(warnings -> warnings)
+        return Stream.concat(events.loginFailures().warnings().stream(), events.missed().warning().stream())
                 .toList();
-    }
-
-    private Optional<NodeCondition> ignoredSetting() {
-        return rules.strictAccess()
-                ? Optional.empty()
-                : Optional.of(NodeCondition.of(
-                        FindingType.ACCESS_NOT_STRICT,
-                        "The AMQP server ignores strict.access = false, because access is always strict."));
     }
 
     /** Returns the current rights of a login. */

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.amqp.Permission;
-import io.ngrid.spi.finding.NodeCondition;
-import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.OpensslFiles;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
@@ -191,17 +189,11 @@ class AmqpComponentTest {
     }
 
     @Test
-    @Observes(findings = "access-not-strict")
-    void switchingStrictAccessOffOnlyRaisesAFinding() {
-        configure(Map.of("strict.access", "false"));
-
-        assertThatThrownBy(() -> logIn(Set.of("Admin"))).hasMessageContaining(NO_ROLE + " [Admin]");
-        assertThat(gateway().health().warnings())
-                .extracting(NodeCondition::code)
-                .containsExactly("access-not-strict");
-
-        for (Map<String, String> file : List.of(Map.of("strict.access", "true"), Map.<String, String>of())) {
+    void strictAccessIsIgnored() {
+        for (Map<String, String> file : 
+                List.of(Map.of("strict.access", "false"), Map.of("strict.access", "true"), Map.<String, String>of())) {
             configure(file);
+            assertThatThrownBy(() -> logIn(Set.of("Admin"))).hasMessageContaining(NO_ROLE + " [Admin]");
             assertThat(gateway().health().warnings()).isEmpty();
             assertThat(gateway().problem().orElse("")).doesNotContain("not applied");
         }

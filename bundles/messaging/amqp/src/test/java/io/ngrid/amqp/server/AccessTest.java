@@ -101,8 +101,8 @@ class AccessTest {
 
         assertThat(List.of(
                         config.build(),
-                        config.strictAccess(true).build(),
-                        config.strictAccess(false).build()))
+                        config.settings(Map.of("strict.access", "true")).build(),
+                        config.settings(Map.of("strict.access", "false")).build()))
                 .allSatisfy(each -> assertThat(access(each, role).allows(Permission.SEND, "orders"))
                         .isEqualTo(expected));
     }
