@@ -27,9 +27,7 @@ public interface BundleAware {
      * @return the declaration
      * @since 1.12
      */
-    default SettingsDeclaration declare(Object settings, List<String> keys, String declarer, String source) {
-        return SettingsDeclaration.NONE;
-    }
+    SettingsDeclaration declare(Object settings, List<String> keys, String declarer, String source);
 
     /**
      * Creates a durable subscription, or gives its topic and filter to a queue that has no topic and has never held an element. An existing
