@@ -10,6 +10,7 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -39,7 +40,6 @@ final class GridObject<S> {
     private final String name;
     private final Supplier<String> namesake;
     private @Nullable FileVersion<S> declared;
-    private boolean mayPropose = true;
     private SettingsDeclaration declaration = SettingsDeclaration.NONE;
     private @Nullable NGridNode declaredTo;
     private @Nullable S file;
@@ -99,32 +99,32 @@ final class GridObject<S> {
     /** Whether its file names a topic that the cluster has neither stored nor rejected. */
     synchronized boolean awaitsTopic() {
         return file != null
-                && mayPropose
                 && kind.topic(file) != null
                 && (cluster == null || (kind.topic(cluster) == null && (declaredTo == null || declaration.isPending())))
                 && conflict() == null;
     }
 
-    /** Applies the settings of a file, replacing any earlier settings from the same file. */
+    /** Applies the settings of a file, replacing any earlier ones. */
     synchronized void declare(FileVersion<S> version) {
-        String from = version.source();
-        if (source != null && !source.equals(from)) {
-            throw new ConfigurationException(from + ": name = " + name + " is not allowed: the " + kind.label() + " "
-                    + name + " is already declared in " + source);
-        }
         declared = version;
-        mayPropose = version.mayPropose();
+        if (isHeld()) {
+            withdraw();
+        }
         file = version.completed().get();
         declaredTo = null;
-        source = from;
+        source = version.source();
         proposedTo = null;
         reconcile();
+    }
+
+    private boolean isHeld() {
+        return declared != null && !declared.held().isEmpty();
     }
 
     /** Updates the settings that the file takes from its topic. */
     synchronized void complete() {
         S completed = declared == null ? null : declared.completed().get();
-        if (!Objects.equals(completed, file)) {
+        if (isHeld() || !Objects.equals(completed, file)) {
             file = completed;
             proposedTo = null;
             reconcile();
@@ -133,7 +133,7 @@ final class GridObject<S> {
 
     /** Returns why the file cannot be applied until its topic is known, or null. */
     synchronized @Nullable String incomplete() {
-        return declared == null || file != null
+        return declared == null || file != null || isHeld()
                 ? null
                 : source + ": topic " + kind.topic(declared.settings())
                         + " does not exist, so the queue cannot take its codec;"
@@ -196,7 +196,12 @@ final class GridObject<S> {
         refusal = null;
         difference = null;
         S fromCluster = cluster;
-        S fromFile = mayPropose || fromCluster != null ? file : null;
+        S fromFile = file;
+        if (declared != null && isHeld() && fromCluster != null) {
+            List<S> held = declared.held().stream().flatMap(each -> Stream.ofNullable(each.get())).toList();
+            effective = new Effective<>(fromCluster, kind.closest(held, fromCluster));
+            return;
+        }
         if (fromFile == null || fromCluster == null) {
             S settings = fromCluster != null ? fromCluster : fromFile;
             effective = settings == null ? null : new Effective<>(settings, fromFile);
@@ -204,13 +209,9 @@ final class GridObject<S> {
         }
         try {
             S settings = kind.merge(fromFile, fromCluster, String.valueOf(source));
-            if (!mayPropose && !settings.equals(fromCluster)) {
-                effective = new Effective<>(fromCluster, null);
-                return;
-            }
             effective = new Effective<>(settings, fromFile);
             SettingsDiff diff = kind.differences(fromFile, settings);
-            if (mayPropose && !diff.isEmpty()) {
+            if (!diff.isEmpty()) {
                 difference = source + " differs from the cluster's settings: " + diff;
                 LOG.warn("{}", Printable.of(difference));
             }
@@ -264,7 +265,7 @@ final class GridObject<S> {
      * @param listed this node's settings for the object, or null. It may belong to a different cluster than the last node
      */
     synchronized @Nullable S pendingProposal(NGridNode node, @Nullable S listed) {
-        if (file == null || !mayPropose || conflict != null || effective == null) {
+        if (file == null || conflict != null || effective == null) {
             return null;
         }
         S settings = effective.settings();
@@ -286,7 +287,7 @@ final class GridObject<S> {
      */
     synchronized void declareTo(NGridNode node, @Nullable S listed) {
         if (declared != null
-                && mayPropose
+                && !isHeld()
                 && node != declaredTo
                 && (declared.isSettled() || (listed == null && node.canServe()))) {
             declaredTo = node;

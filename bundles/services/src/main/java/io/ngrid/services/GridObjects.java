@@ -7,7 +7,6 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.spi.settings.RefusedFiles;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -66,10 +65,9 @@ final class GridObjects<S> {
     }
 
     /**
-     * Applies the settings of a file, replacing any earlier settings that the same file had for this object.
+     * Applies the settings of a file, replacing any earlier settings of this object.
      *
      * @return an action that retracts the declaration unless it has been replaced
-     * @throws io.ngrid.api.ConfigurationException if another file declares the same object
      */
     Runnable declare(FileVersion<S> version) {
         GridObject<S> object = object(kind.name(version.settings()));
@@ -296,11 +294,6 @@ final class GridObjects<S> {
         invalidate(object.name()); // any change may remove the obstacle
         reportConflict(object);
         recheckLater();
-    }
-
-    /** Runs a task after a delay. */
-    void later(Duration delay, Runnable task) {
-        proposals.schedule(delay, task);
     }
 
     private void retryLater() {

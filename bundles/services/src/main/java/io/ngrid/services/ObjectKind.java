@@ -22,6 +22,7 @@ import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.SettingsTable.CodecKeys;
 import io.ngrid.spi.settings.Topics;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,25 @@ abstract class ObjectKind<S> {
             }
         }
         return merged;
+    }
+
+    /** Returns the file that has most of the cluster's classes and of this container's names for them, or null if none fits the cluster. */
+    final @Nullable S closest(List<S> files, S cluster) {
+        return files.stream()
+                .filter(file -> fits(file, cluster))
+                .max(Comparator.comparingInt(file -> table.codecs().stream()
+                        .mapToInt(keys -> String.join(",", keys.classes(file)).length())
+                        .sum()))
+                .orElse(null);
+    }
+
+    private boolean fits(S file, S cluster) {
+        try {
+            return table.codecs().stream().allMatch(keys -> keys.codec(file).equals(keys.codec(cluster)))
+                    && merge(file, cluster, "").equals(cluster);
+        } catch (ConfigurationException _) {
+            return false;
+        }
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.ngrid.services;
 
 import io.ngrid.spi.callback.TaskTimer;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the calls that create declared queues, topics and maps. They block on the cluster, so they have a dedicated thread. */
@@ -13,10 +12,6 @@ final class ProposalExecutor implements AutoCloseable {
 
     void submit(Runnable proposal) {
         executor.schedule(0, proposal);
-    }
-
-    void schedule(Duration delay, Runnable task) {
-        executor.schedule(delay.toNanos(), task);
     }
 
     void scheduleRetry(Runnable task) {

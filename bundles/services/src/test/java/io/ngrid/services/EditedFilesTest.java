@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.Hashtable;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -40,7 +40,7 @@ class EditedFilesTest {
 
     private NGridNode node;
     private GridServices grid;
-    private QueueFile files;
+    private ObjectFiles<QueueSettings> files;
 
     private static <T> T fake(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
@@ -54,7 +54,7 @@ class EditedFilesTest {
     void start() {
         BundleContext context = fake(BundleContext.class);
         grid = new GridServices(context);
-        files = new QueueFile(context, grid);
+        files = GridFiles.queues(context, grid);
         node = NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(0)
@@ -67,7 +67,8 @@ class EditedFilesTest {
 
     @AfterEach
     void stop() throws InterruptedException {
-        files.deactivate();
+        files.close();
+        files.retractAll();
         grid.deactivate();
         node.close();
     }
@@ -90,10 +91,10 @@ class EditedFilesTest {
     private void deliver(String label) throws IOException {
         Properties lines = new Properties();
         lines.load(new StringReader(Files.readString(path(label))));
-        Hashtable<String, Object> properties = new Hashtable<>();
+        Map<String, Object> properties = new HashMap<>();
         lines.stringPropertyNames().forEach(key -> properties.put(key, lines.getProperty(key)));
         properties.put("felix.fileinstall.filename", path(label).toUri().toString());
-        files.updated(label, properties);
+        files.update(Map.of(label, properties));
     }
 
     private static QueueSettings expiring(String name, int hours) {
@@ -127,8 +128,8 @@ class EditedFilesTest {
         }
         write("erased");
         write("invalid", "name = invalid", "capacity = 10x");
-        files.deleted("deleted");
-        files.deleted("rewritten");
+        files.update(Map.of("deleted", Map.of()));
+        files.update(Map.of("rewritten", Map.of()));
         write("rewritten", "name = rewritten", "capacity = 1");
         write("rewritten", "name = rewritten", "capacity = 1000", "element.ttl = 1h");
         write("orders", "name = orders", "capacity = 2000");

@@ -97,16 +97,6 @@ class GridObjectTest {
     }
 
     @Test
-    void rejectsSecondFileForSameQueue() {
-        orders.declare(file(kryo("A"), "a.cfg"));
-
-        assertThatThrownBy(() -> orders.declare(file(kryo("A"), "b.cfg")))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("b.cfg: name = orders")
-                .hasMessageContaining("a.cfg");
-    }
-
-    @Test
     void clusterObjectSurvivesDeletionOfItsFile() {
         FileVersion<QueueSettings> version = file(kryo("A"), "a.cfg");
         orders.declare(version);

@@ -22,6 +22,6 @@ final class TestFiles {
                 .filter(setting -> !setting.text(settings).equals(setting.text(defaults)))
                 .map(Setting::key)
                 .toList();
-        return new FileVersion<>(settings, keys, source, () -> settings, true, true);
+        return new FileVersion<>(settings, keys, source, () -> settings, List.of(), true);
     }
 }

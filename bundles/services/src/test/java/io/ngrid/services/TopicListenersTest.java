@@ -641,7 +641,9 @@ class TopicListenersTest {
     void queueFileWithoutACodecInheritsThatOfItsTopic() {
         startNode();
         Map<String, String> file = Map.of("name", "orders.audit", "topic", "orders", "capacity", "3");
-        new QueueFile(context, grid).updated("audit", new Hashtable<>(file));
+        ObjectFiles<QueueSettings> files = GridFiles.queues(context, grid);
+        files.update(Map.of("audit", file));
+        files.close();
         awaitRefusal("topic orders does not exist", "codec");
         assertThat(node.queues()).isEmpty();
 

@@ -37,7 +37,7 @@ public final class InjectedServices implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private <S, T> T service(ObjectKind<S> kind, S settings) {
         GridObject<S> object = new GridObject<>(kind, kind.name(settings));
-        object.declare(new FileVersion<>(settings, List.of(), object.name() + ".cfg", () -> settings, true, true));
+        object.declare(new FileVersion<>(settings, List.of(), object.name() + ".cfg", () -> settings, List.of(), true));
         return (T) new GridServiceFactory(object, nodes)
                 .serviceFor(new ClientBundle("shop [7]", getClass().getClassLoader()));
     }

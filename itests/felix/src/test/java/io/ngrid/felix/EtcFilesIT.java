@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Timeouts;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +98,65 @@ class EtcFilesIT {
             await().atMost(Timeouts.HANG)
                     .until(() -> call(node, "reports").toString().contains("problems=[]"));
         }
+    }
+
+    @Test
+    @Tag("hosts") // a file takes five seconds to settle
+    void aCopyWithTheSameNameChangesNothingInWhicheverOrderItArrives() throws Exception {
+        Map<String, String> original = queueFile("orders", "orders", "100");
+        try (Container container = new Container(directory.resolve("cache"))) {
+            container.configure("io.ngrid.node", node("present"));
+            container.configure("io.ngrid.queue~orders", original);
+            awaitCapacity(container, "orders", 100);
+            container.configure("io.ngrid.queue~copy", queueFile("copy", "orders", "5"));
+            awaitFindings(container, true);
+
+            container.restart(container.bundle("io.ngrid.services"));
+            awaitLaterFile(container, "first");
+            awaitCapacity(container, "orders", 100);
+        }
+        try (Container container = new Container(directory.resolve("empty-cache"))) {
+            container.configure("io.ngrid.node", node("present"));
+            container.configure("io.ngrid.queue~copy", queueFile("copy", "orders", "5"));
+            awaitLaterFile(container, "second");
+            container.configure("io.ngrid.queue~orders", original);
+            awaitFindings(container, true);
+            awaitCapacity(container, "orders", 100);
+            container.reference("(ngrid.queue=orders)");
+
+            container.unconfigure("io.ngrid.queue~orders");
+            awaitCapacity(container, "orders", 5);
+            awaitFindings(container, false);
+        }
+    }
+
+    /** Writes a file with an old time, so that it applies immediately, and returns its configuration. */
+    private Map<String, String> queueFile(String label, String name, String capacity) throws IOException {
+        Path file = directory.resolve("io.ngrid.queue-" + label + ".cfg");
+        Files.write(file, List.of("name = " + name, "capacity = " + capacity));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(1_000));
+        return Map.of("name", name, "capacity", capacity, "felix.fileinstall.filename", file.toUri().toString());
+    }
+
+    /** Once this edit has settled and applied, any earlier file would have applied too. */
+    private void awaitLaterFile(Container container, String name) throws Exception {
+        for (int capacity = 1; capacity <= 2; capacity++) {
+            container.configure("io.ngrid.queue~" + name, queueFile(name, name, "" + capacity));
+            awaitCapacity(container, name, capacity);
+        }
+    }
+
+    private static void awaitCapacity(Container container, String queue, long capacity) {
+        await().atMost(Timeouts.HANG)
+                .untilAsserted(() -> assertThat((List<?>) call(container.service(NODE), "queues"))
+                        .map(each -> call(each, "name") + " " + call(each, "capacity"))
+                        .contains(queue + " " + capacity));
+    }
+
+    private static void awaitFindings(Container container, boolean twoFiles) throws ReflectiveOperationException {
+        Object monitoring = call(container.service(MANAGEMENT), "monitoring");
+        await().atMost(Timeouts.HANG)
+                .until(() -> call(monitoring, "findings").toString().contains("orders is already declared in") == twoFiles);
     }
 
     /** The classes of the bundles differ from those on the class path. */

@@ -3,11 +3,7 @@ package io.ngrid.jms;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.Printable;
-import io.ngrid.spi.settings.ConfigFile;
-import io.ngrid.spi.settings.MergedDeclarations;
-import io.ngrid.spi.settings.SettingException;
 import java.net.URI;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection factory of one file. It is registered once the AMQP server has started, and stays registered while the
- * server restarts, so that applications keep their connections. Settings whose name or roles are refused leave the
+ * server restarts, so that applications keep their connections. Settings whose roles are refused leave the
  * previous factory in place, and apply when they are accepted.
  */
 final class ConfiguredFactory {
@@ -34,11 +30,9 @@ final class ConfiguredFactory {
 
     // Guarded by the JmsComponent.
     private @Nullable JmsSettings wanted;
-    private Map<String, ?> wantedFile = Map.of();
     private @Nullable JmsSettings applied;
     private @Nullable URI login;
     private LocalServer server = new LocalServer();
-    private @Nullable String invalidFile;
     private @Nullable String refusal;
 
     // Confined to the executor.
@@ -51,44 +45,22 @@ final class ConfiguredFactory {
         this.executor = executor;
     }
 
-    /** Karaf turns the hyphen of a file's name into a tilde. */
-    String file() {
-        return "etc/" + pid.replace('~', '-') + ".cfg";
-    }
-
-    @Nullable
-    String wantedName() {
-        return wanted == null ? null : wanted.name();
-    }
-
     @Nullable
     String appliedName() {
         return applied == null ? null : applied.name();
     }
 
-    Optional<String> problem() {
-        return Optional.ofNullable(invalidFile != null ? invalidFile : refusal)
-                .map(reason -> file() + " is not applied: " + reason);
+    /** Why the server has refused its settings. */
+    Optional<String> refusal() {
+        return Optional.ofNullable(refusal);
     }
 
-    void read(Map<String, ?> content) {
-        try {
-            ConfigFile.refuseEmptied(wanted == null ? Map.of() : wantedFile, content);
-            ConfigFile file = new ConfigFile(content);
-            MergedDeclarations.refuse(file);
-            JmsSettings next = pid.equals(MAIN_PID) ? JmsSettings.parse(file) : JmsSettings.parseNamed(file);
-            JmsSettings.refuseLostRoles(new ConfigFile(wantedFile), file);
-            wanted = next;
-            wantedFile = content;
-            invalidFile = null;
-        } catch (ConfigurationException e) {
-            invalidFile = SettingException.withoutSource(e);
-        }
+    void configure(JmsSettings next) {
+        wanted = next;
     }
 
     void unconfigure() {
         wanted = null;
-        invalidFile = null;
         refusal = null;
         discard();
     }
@@ -102,13 +74,10 @@ final class ConfiguredFactory {
      * Applies the file if possible. It may be repeated.
      *
      * @param logins the service of the AMQP server, if that is running
-     * @param rival the other factory that has the wanted name, if any
      */
-    void apply(@Nullable Function<Set<String>, URI> logins, @Nullable ConfiguredFactory rival) {
-        refusal = rival == null
-                ? null
-                : rival.file() + " already uses the name " + wantedName() + "; change the key " + JmsSettings.NAME_KEY;
-        if (wanted != null && logins != null && (rival != null || !tryToApply(wanted, logins)) && applied != null) {
+    void apply(@Nullable Function<Set<String>, URI> logins) {
+        refusal = null;
+        if (wanted != null && logins != null && !tryToApply(wanted, logins) && applied != null) {
             var _ = tryToApply(applied, logins);
         }
     }
@@ -146,7 +115,7 @@ final class ConfiguredFactory {
     }
 
     /** Withdraws the factory, and closes its connections. */
-    void discard() {
+    private void discard() {
         applied = null;
         serverStopped();
         server = new LocalServer();

@@ -15,18 +15,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
-import org.osgi.service.cm.ManagedServiceFactory;
+import org.osgi.service.cm.ConfigurationAdmin;
+import org.osgi.service.cm.ConfigurationListener;
 
 /** Which changes register and withdraw the factory, and the service that shows a problem. */
 class JmsComponentTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final Set<Set<String>> accepted = new HashSet<>(Set.of(Set.of("admin"), Set.of("a", "b")));
-    private final JmsComponent component = new JmsComponent(context());
+    private final JmsComponent component = new JmsComponent(context(), fake(ConfigurationAdmin.class, (_, _, _) -> null));
     private final Function<Set<String>, URI> logins = roles -> {
         if (!accepted.contains(roles)) {
             throw new ConfigurationException("refused");
@@ -34,21 +33,14 @@ class JmsComponentTest {
         return URI.create("amqp://user:password@127.0.0.1:1");
     };
 
-    private ManagedServiceFactory namedFiles;
     private volatile ClientGateway problem;
-
-    @BeforeEach
-    void activate() {
-        component.activate();
-    }
 
     private BundleContext context() {
         return fake(BundleContext.class, (proxy, method, arguments) -> {
             if (!method.getName().equals("registerService")) {
                 return null;
             }
-            if (arguments[1] instanceof ManagedServiceFactory files) {
-                namedFiles = files;
+            if (arguments[1] instanceof ConfigurationListener) {
                 return fake(ServiceRegistration.class, (registration, unregister, none) -> null);
             }
             if (arguments[1] instanceof ClientGateway gateway) {
@@ -68,11 +60,11 @@ class JmsComponentTest {
     }
 
     private void configure(Map<String, String> file) {
-        component.updated(FrameworkUtil.asDictionary(file));
+        component.update(Map.of("io.ngrid.jms", file));
     }
 
-    private void configure(String label, Map<String, String> file) throws Exception {
-        namedFiles.updated("io.ngrid.jms.factory~" + label, FrameworkUtil.asDictionary(file));
+    private void configure(String label, Map<String, String> file) {
+        component.update(Map.of("io.ngrid.jms.factory~" + label, file));
     }
 
     private void awaitProblem(String text) {
@@ -143,7 +135,7 @@ class JmsComponentTest {
         configure("a", Map.of("name", "a", "roles", "a, b"));
         configure("b", Map.of("name", "b", "jakarta.name", "b", "roles", "admin"));
         configure("a", Map.of("name", "a", "roles", "admin"));
-        namedFiles.deleted("io.ngrid.jms.factory~a");
+        configure("a", Map.of());
 
         assertThat(eventsUntilDeactivated())
                 .containsExactly("+f", "+a-jakarta", "+b", "-a-jakarta", "+a-jakarta", "-a-jakarta", "-b", "-f");
@@ -177,11 +169,22 @@ class JmsComponentTest {
     }
 
     @Test
-    void aRefusedNameAppliesWhenItsFactoryIsRenamed() throws Exception {
+    void theFirstFileByNameAppliesEvenIfItArrivesLater() throws Exception {
         component.bindLogins(logins);
         configure("b", Map.of("name", "x", "roles", "admin"));
         configure("a", Map.of("name", "x", "roles", "a, b"));
-        configure("b", Map.of("name", "y", "roles", "admin"));
+
+        awaitProblem("etc/io.ngrid.jms.factory-b.cfg is not applied: etc/io.ngrid.jms.factory-a.cfg already uses the name"
+                + " x-jakarta; change the key jakarta.name");
+        assertThat(eventsUntilDeactivated()).startsWith("+x-jakarta", "-x-jakarta", "+x-jakarta", "+problem");
+    }
+
+    @Test
+    void aRefusedNameAppliesWhenItsFactoryIsRenamed() throws Exception {
+        component.bindLogins(logins);
+        configure("a", Map.of("name", "x", "roles", "admin"));
+        configure("b", Map.of("name", "x", "roles", "a, b"));
+        configure("a", Map.of("name", "y", "roles", "admin"));
 
         assertThat(eventsUntilDeactivated())
                 .startsWith("+x-jakarta", "+problem", "-x-jakarta", "+y-jakarta", "+x-jakarta", "-problem");

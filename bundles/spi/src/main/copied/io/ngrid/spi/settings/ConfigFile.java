@@ -389,9 +389,8 @@ public final class ConfigFile {
      * @param next its replacement
      * @throws ConfigurationException if only the previous one has keys
      */
-    public static void refuseEmptied(Map<String, ?> previous, Map<String, ?> next) {
-        if (new ConfigFile(next).otherKeys().isEmpty()
-                && !new ConfigFile(previous).otherKeys().isEmpty()) {
+    public static void refuseEmptied(ConfigFile previous, ConfigFile next) {
+        if (next.keys().isEmpty() && !previous.keys().isEmpty()) {
             throw new ConfigurationException(NO_KEYS);
         }
     }

@@ -1,5 +1,6 @@
 package io.ngrid.spi.settings;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.Setting.Role;
 import java.util.List;
 import java.util.Objects;
@@ -143,7 +144,7 @@ public final class SettingsTable<S> {
     /**
      * Reads a configuration file. Keys that it omits stay unset, because another node's file may set them.
      *
-     * @throws io.ngrid.api.ConfigurationException if the file is invalid
+     * @throws ConfigurationException if the file is invalid
      */
     public S read(ConfigFile file) {
         Value<String> names = Settings.name(kind);
@@ -161,6 +162,20 @@ public final class SettingsTable<S> {
         checkRequired(file, settings);
         if (declared == null) {
             throw file.refused("name", "", names.allowed());
+        }
+        return settings;
+    }
+
+    /** Reads a file that may be invalid, without the keys that are. */
+    public S readValidKeys(ConfigFile file, String declared) {
+        S settings = defaults(declared);
+        for (Setting<S, ?> setting : all) {
+            try {
+                Object value = setting.read(file);
+                settings = value == null ? settings : setting.with(settings, value);
+            } catch (ConfigurationException _) {
+                // The caller has reported the file.
+            }
         }
         return settings;
     }

@@ -21,8 +21,6 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
-import org.osgi.service.cm.ConfigurationEvent;
-import org.osgi.service.cm.ConfigurationListener;
 import org.osgi.service.cm.ManagedService;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -41,19 +39,20 @@ import org.slf4j.LoggerFactory;
  * <p>Uses Configuration Admin directly, because Declarative Services would prefer a copy such as io.ngrid.amqp-old.cfg.
  */
 @Component(
-        service = {ManagedService.class, ConfigurationListener.class},
+        service = ManagedService.class,
         immediate = true,
         name = "io.ngrid.amqp",
         property = "service.pid=io.ngrid.amqp",
         configurationPolicy = ConfigurationPolicy.IGNORE)
-public final class AmqpComponent implements ManagedService, ConfigurationListener {
+public final class AmqpComponent implements ManagedService {
     private static final Logger LOG = LoggerFactory.getLogger(AmqpComponent.class);
 
     private final BundleContext context;
     private final UndeliveredEdits edits = new UndeliveredEdits();
     private final ConfiguredGateway gateway = new ConfiguredGateway(edits);
-    private final PolicyFiles policies;
+    private final PolicyFiles policyFiles;
     private final ServiceRegistration<ClientGateway> shown;
+    private Policies policies = Policies.NONE;
     private @Nullable NGridNode node;
     private volatile @Nullable Running running;
     private boolean deactivated;
@@ -66,7 +65,8 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     @Activate
     public AmqpComponent(BundleContext context, @Reference ConfigurationAdmin admin) {
         this.context = context;
-        policies = new PolicyFiles(admin, new RefusedFiles(context));
+        policyFiles = new PolicyFiles(context, this::updatePolicies);
+        policyFiles.open(admin);
         shown = context.registerService(ClientGateway.class, gateway, null);
     }
 
@@ -88,7 +88,12 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     }
 
     @Override
-    public synchronized void updated(@Nullable Dictionary<String, ?> properties) {
+    public void updated(@Nullable Dictionary<String, ?> properties) {
+        policyFiles.catchUp(); // a server must not create a queue before it knows all policies
+        configure(properties);
+    }
+
+    private synchronized void configure(@Nullable Dictionary<String, ?> properties) {
         if (deactivated) {
             return;
         }
@@ -108,7 +113,7 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
         try {
             AmqpFile file = AmqpFile.parse(content);
             if (applied != null) {
-                ConfigFile.refuseEmptied(running == null ? Map.of() : applied.settings(), content);
+                ConfigFile.refuseEmptied(new ConfigFile(running == null ? Map.of() : applied.settings()), new ConfigFile(content));
                 new OmittedKeys(applied, file).refuseIfWidening();
             }
             apply(file);
@@ -132,16 +137,10 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
         refusesEdit = reason != null;
     }
 
-    @Override
-    public void configurationEvent(ConfigurationEvent event) {
-        if (event.getPid().startsWith(PolicyFiles.PID_PREFIX)) {
-            updatePolicies();
-        }
-    }
-
-    private synchronized void updatePolicies() {
+    private synchronized void updatePolicies(Policies current) {
+        policies = current;
         if (running != null) {
-            ((PolicyHolder.Mutable) running.server()).replace(policies.read(shown.getReference()));
+            ((PolicyHolder.Mutable) running.server()).replace(current);
         }
     }
 
@@ -177,9 +176,8 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     }
 
     private AmqpServer start(AmqpFile file) {
-        Policies current = policies.read(shown.getReference());
         AmqpServer server = AmqpServers.start(file.config());
-        ((PolicyHolder.Mutable) server).replace(current); // before it has a node, in which clients could create queues
+        ((PolicyHolder.Mutable) server).replace(policies); // before it has a node, in which clients could create queues
         if (node != null) {
             server.bind(node);
         }
@@ -200,11 +198,13 @@ public final class AmqpComponent implements ManagedService, ConfigurationListene
     }
 
     @Deactivate
-    synchronized void deactivate() {
-        deactivated = true;
-        edits.close();
-        policies.close();
-        stop();
+    void deactivate() {
+        policyFiles.close(); // outside the lock, which its thread may be waiting for
+        synchronized (this) {
+            deactivated = true;
+            edits.close();
+            stop();
+        }
         shown.unregister();
     }
 }

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of an {@code io.ngrid.schedule-*.cfg} file. */
 public final class ScheduleFile {
-    private static final Value<String> NAME =
+    /** The parser of the key {@code name}. */
+    public static final Value<String> NAME =
             Value.text(Settings.name("map").allowed()).map(name -> Names.check("schedule", name));
+
     private static final Value<String> ELEMENT = Value.text("text of at most 8 KiB");
     private static final Value<String> ORDERING_KEY = Value.text(
                     "1 to " + OfferOptions.MAX_ORDERING_KEY + " characters")

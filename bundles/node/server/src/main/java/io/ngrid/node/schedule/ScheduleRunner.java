@@ -125,7 +125,7 @@ final class ScheduleRunner {
     private @Nullable ScheduleState declared(ScheduleStore.Stored stored, long now) {
         ScheduleState before = stored.state();
         boolean known = before.nodes().contains(node);
-        if (ambiguous && known) {
+        if (ambiguous && (known || !before.isDeleted())) {
             return before;
         }
         ScheduleState state = before.declaredBy(node, own, now);

@@ -94,7 +94,7 @@ public final class Scheduler implements AutoCloseable {
      * Starts a schedule without blocking.
      *
      * @param owner a bundle or a file; empty in plain Java
-     * @param ambiguous whether the node has several definitions of this name, so that none may replace its last one
+     * @param ambiguous whether the node has several definitions of this name, so that none may replace the stored one
      */
     public Registration register(Definition definition, String owner, boolean ambiguous) {
         return register(definition, null, owner, ambiguous);

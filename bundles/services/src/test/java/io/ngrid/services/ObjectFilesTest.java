@@ -3,32 +3,24 @@ package io.ngrid.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.Dictionary;
-import java.util.Hashtable;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 
 /** Tests declarations as configuration files are created, changed and deleted. */
-class DeclaredFilesTest {
-    private final List<String> refused = new ArrayList<>();
+class ObjectFilesTest {
+    private final List<String> refused = new CopyOnWriteArrayList<>();
     private final ProposalExecutor proposals = new ProposalExecutor();
     private final GridObjects<QueueSettings> queues =
             new GridObjects<>(ObjectKind.QUEUE, proposals, () -> {}, new RefusedFiles(context()));
-    private final DeclaredFiles<QueueSettings> files =
-            new DeclaredFiles<>("io.ngrid.queue", queues, new RefusedFiles(context())) {
-                @Override
-                boolean mayBeHalfWritten(String file, ConfigFile content) {
-                    return false; // see EditedFilesTest
-                }
-            };
+    private final ObjectFiles<QueueSettings> files = new ObjectFiles<>(context(), queues, (queue, _) -> () -> queue);
 
     @AfterEach
     void close() {
@@ -52,13 +44,22 @@ class DeclaredFilesTest {
                 });
     }
 
-    private static Dictionary<String, Object> file(String file, String... keysAndValues) {
-        Dictionary<String, Object> properties =
-                new Hashtable<>(Map.of("felix.fileinstall.filename", "file:/etc/" + file + ".cfg"));
+    /** Without keys, it deletes the configuration. */
+    private void configure(String pid, String... keysAndValues) {
+        Map<String, Object> properties = new HashMap<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
+            properties.put("service.pid", pid);
             properties.put(keysAndValues[i], keysAndValues[i + 1]);
         }
-        return properties;
+        files.update(Map.of(pid, properties));
+    }
+
+    private GridObject<QueueSettings> refreshedFrom(QueueSettings... stored) {
+        FakeNode node = new FakeNode((method, args) -> 0L);
+        node.queues.addAll(List.of(stored));
+        GridObject<QueueSettings> orders = queues.object("orders");
+        var _ = orders.refreshFrom(node);
+        return orders;
     }
 
     private String declared() {
@@ -66,28 +67,15 @@ class DeclaredFilesTest {
     }
 
     @Test
-    void acceptsSingletonAndFactoryFiles() {
-        files.updated(null); // no singleton configuration yet
-        files.updated(file("io.ngrid.queue", "name", "plain"));
-        files.updated("io.ngrid.queue~a", file("io.ngrid.queue-a", "name", "orders"));
-        assertThat(declared()).isEqualTo("[orders, plain]");
-
-        files.updated(null);
-        assertThat(declared()).isEqualTo("[orders]");
-        files.deleted("io.ngrid.queue~a");
-        assertThat(declared()).isEqualTo("[]");
-    }
-
-    @Test
     void invalidFileKeepsPreviousSettings() {
-        files.updated("a", file("a", "name", "orders"));
-        files.updated("a", file("a", "name", "orders", "capacity", "ten"));
+        configure("a", "name", "orders");
+        configure("a", "name", "orders", "capacity", "ten");
         assertThat(declared()).isEqualTo("[orders]");
         assertThat(refused)
-                .containsExactly("/etc/a.cfg: capacity = ten is not allowed; allowed: a whole number from 1, or none;"
+                .containsExactly("a: capacity = ten is not allowed; allowed: a whole number from 1, or none;"
                         + " its previous settings remain in effect");
 
-        files.updated("a", file("a", "name", "desk"));
+        configure("a", "name", "desk");
         assertThat(declared()).isEqualTo("[desk]");
         assertThat(refused).isEmpty();
     }
@@ -99,11 +87,11 @@ class DeclaredFilesTest {
         CurrentNode nodes = new CurrentNode();
         nodes.bind(node, null);
         node.queues.add(QueueSettings.of("parcels", "kryo").withClasses(List.of("com.acme.Parcl")));
-        files.updated("a", file("a", "name", "parcels", "codec", "kryo", "classes", "com.acme.Parcel"));
+        configure("a", "name", "parcels", "codec", "kryo", "classes", "com.acme.Parcel");
         queues.refresh(context(), nodes);
         queues.refresh(context(), nodes);
         assertThat(refused)
-                .containsExactly("/etc/a.cfg: classes has com.acme.Parcel at position 1, where the cluster has"
+                .containsExactly("a: classes has com.acme.Parcel at position 1, where the cluster has"
                         + " com.acme.Parcl, so calls from this container fail; allowed: the cluster's list, optionally followed"
                         + " by more classes; for a class that was renamed or moved: com.acme.Parcl = com.acme.Parcel; to correct"
                         + " the cluster's list while the queue is empty:"
@@ -116,15 +104,37 @@ class DeclaredFilesTest {
     }
 
     @Test
-    void duplicateDeclarationAppliesAfterFirstIsDeleted() {
-        files.updated("a", file("a", "name", "orders"));
-        files.updated("b", file("b", "name", "orders"));
-        assertThat(refused)
-                .containsExactly("/etc/b.cfg: name = orders is not allowed: the queue orders is already declared in"
-                        + " /etc/a.cfg; the file is ignored");
+    void twoFilesLeaveAQueueInServiceWithItsRenamedClasses() {
+        QueueSettings stored = QueueSettings.of("orders", "kryo").withClasses(List.of("Old", "Line"));
+        configure("a", "name", "orders", "codec", "kryo", "classes", "Alert", "element.ttl", "5s");
+        configure("b", "name", "orders", "codec", "kryo", "classes", "Old");
+        configure("c", "name", "orders", "codec", "kryo", "classes", "Old = New, Line");
+        configure("d", "name", "orders", "codec", "kryo", "classes", "Old, Line, Appended");
 
-        files.deleted("a");
-        assertThat(declared()).isEqualTo("[orders]");
-        assertThat(refused).isEmpty();
+        GridObject<QueueSettings> orders = refreshedFrom(stored);
+
+        assertThat(orders.effective())
+                .isEqualTo(new GridObject.Effective<>(stored, stored.withClasses(List.of("Old = New", "Line"))));
+        assertThat(orders.pendingProposal(new FakeNode((method, args) -> 0L), stored)).isNull();
+        assertThat(refused).hasSize(3).allMatch(reason -> reason.contains("orders is already declared in a"));
+    }
+
+    @Test
+    void aRefusedFileStillNamesItsRenamedClasses() {
+        QueueSettings stored = QueueSettings.of("orders", "kryo").withClasses(List.of("Old"));
+        configure("a", "name", "orders", "codec", "kryo", "classes", "Old = New", "element.ttl", "1 month");
+
+        assertThat(refreshedFrom(stored).effective())
+                .isEqualTo(new GridObject.Effective<>(stored, stored.withClasses(List.of("Old = New"))));
+    }
+
+    @Test
+    void twoFilesCreateAQueueOnlyIfTheyAgree() {
+        configure("a", "name", "orders");
+        configure("b", "name", "orders", "element.ttl", "5s");
+        assertThat(refreshedFrom().exists()).isFalse();
+
+        configure("b", "name", "orders");
+        assertThat(refreshedFrom().exists()).isTrue();
     }
 }

@@ -3,39 +3,37 @@ package io.ngrid.services;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.spi.settings.ConfigFile;
-import io.ngrid.spi.settings.RefusedFiles;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
-import org.osgi.service.cm.ManagedService;
-import org.osgi.service.cm.ManagedServiceFactory;
+import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Receives the io.ngrid.queue-*.cfg files. */
-@Component(
-        service = {ManagedService.class, ManagedServiceFactory.class},
-        immediate = true,
-        configurationPid = QueueFile.PID,
-        configurationPolicy = ConfigurationPolicy.IGNORE,
-        property = "service.pid=" + QueueFile.PID)
-public final class QueueFile extends DeclaredFiles<QueueSettings> {
-    static final String PID = "io.ngrid.queue";
-
-    private final GridObjects<TopicSettings> topics;
+/** Follows the files of queues, topics and maps. */
+@Component(immediate = true)
+public final class GridFiles {
+    private final List<ObjectFiles<?>> kinds;
 
     @Activate
-    public QueueFile(BundleContext bundle, @Reference GridServices grid) {
-        super(PID, grid.queues(), new RefusedFiles(bundle));
-        topics = grid.topics();
+    public GridFiles(BundleContext bundle, @Reference GridServices grid, @Reference ConfigurationAdmin admin) {
+        kinds = List.of(
+                new ObjectFiles<>(bundle, grid.topics(), (topic, _) -> () -> topic),
+                queues(bundle, grid),
+                new ObjectFiles<>(bundle, grid.maps(), (map, _) -> () -> map));
+        kinds.forEach(files -> files.open(admin));
+    }
+
+    static ObjectFiles<QueueSettings> queues(BundleContext bundle, GridServices grid) {
+        return new ObjectFiles<>(bundle, grid.queues(), (queue, file) -> completion(queue, file, grid.topics()));
     }
 
     /** A subscription that names no codec has the codec and classes of its topic. */
-    @Override
-    Supplier<@Nullable QueueSettings> completion(QueueSettings settings, ConfigFile content) {
+    private static Supplier<@Nullable QueueSettings> completion(
+            QueueSettings settings, ConfigFile content, GridObjects<TopicSettings> topics) {
         String name = settings.deliveries().topic();
         if (name == null || !content.delivered("codec").isEmpty()) {
             return () -> settings;
@@ -58,6 +56,9 @@ public final class QueueFile extends DeclaredFiles<QueueSettings> {
 
     @Deactivate
     void deactivate() {
-        close();
+        for (ObjectFiles<?> files : kinds) {
+            files.close();
+            files.retractAll();
+        }
     }
 }
