@@ -35,11 +35,11 @@ final class AmqpSettings {
     static final List<Section<Builder>> SECTIONS = List.of(
             new Section<>(
                     "Address and encryption",
-                    ConfigKey.withoutComment("host", Value.text("a host name or address"), Builder::host)
+                    ConfigKey.of("host", Value.text("a host name or address"), Builder::host)
                             .byDefault(DEFAULTS.host())
                             .within("local name or address")
                             .described("Listen address. Beyond loopback it requires TLS or `insecure`."),
-                    ConfigKey.withoutComment("port", PORT, Builder::port)
+                    ConfigKey.of("port", PORT, Builder::port)
                             .byDefault(DEFAULTS.port())
                             .within("0 to 65535, `off`")
                             .described("TCP port; 0 picks a free one. With `off`, the server serves only this"
@@ -57,13 +57,13 @@ final class AmqpSettings {
                     ConfigKey.of("tls.password.file", Value.PATH, Builder::tlsPasswordFile)
                             .within("file")
                             .described("A file whose first line is the PKCS12 password."),
-                    ConfigKey.<Builder, String[]>withoutComment("tls.protocols", JDK_NAMES, Builder::tlsProtocols)
+                    ConfigKey.<Builder, String[]>of("tls.protocols", JDK_NAMES, Builder::tlsProtocols)
                             .within("JDK names")
                             .described("Allowed TLS versions. Empty: the JDK's defaults."),
-                    ConfigKey.<Builder, String[]>withoutComment("tls.ciphers", JDK_NAMES, Builder::tlsCiphers)
+                    ConfigKey.<Builder, String[]>of("tls.ciphers", JDK_NAMES, Builder::tlsCiphers)
                             .within("JDK names")
                             .described("Allowed cipher suites. Empty: the JDK's defaults."),
-                    ConfigKey.withoutComment("insecure", Value.FLAG, Builder::insecure)
+                    ConfigKey.of("insecure", Value.FLAG, Builder::insecure)
                             .byDefault(DEFAULTS.insecure())
                             .described("Allows unencrypted passwords and messages beyond loopback. Use it only on a"
                                     + " trusted network.")),
@@ -74,7 +74,7 @@ final class AmqpSettings {
                             .within("name")
                             .described("The JAAS realm that checks users. The users of the realm `karaf` are in"
                                     + " `users.properties`."),
-                    ConfigKey.withoutComment("login.check.interval", Value.DURATION, Builder::loginCheckInterval)
+                    ConfigKey.of("login.check.interval", Value.DURATION, Builder::loginCheckInterval)
                             .byDefault(DEFAULTS.loginCheckInterval())
                             .within("`0` to `1d`")
                             .described("How often the logins of open connections are checked again. `0` turns the"
@@ -106,16 +106,16 @@ final class AmqpSettings {
                             .shippedAs("*")
                             .within("patterns, `none`")
                             .described("The queues and topics that a manager may consume from."),
-                    ConfigKey.withoutComment("auto.create", Value.FLAG, Builder::autoCreate)
+                    ConfigKey.of("auto.create", Value.FLAG, Builder::autoCreate)
                             .byDefault(DEFAULTS.autoCreate())
                             .described("Whether a client with the permission creates a queue or topic by using it.")),
             new Section<>(
                     "Deliveries and timeouts",
-                    ConfigKey.withoutComment("deduplicate.by.message.id", Value.FLAG, Builder::deduplicateByMessageId)
+                    ConfigKey.of("deduplicate.by.message.id", Value.FLAG, Builder::deduplicateByMessageId)
                             .byDefault(DEFAULTS.deduplicateByMessageId())
                             .described("Whether a message without a deduplication property is deduplicated by its"
                                     + " message ID."),
-                    ConfigKey.<Builder, String[]>withoutComment(
+                    ConfigKey.<Builder, String[]>of(
                                     "text.as.data",
                                     PATTERNS.map(patterns -> patterns.toArray(String[]::new)),
                                     Builder::textAsData)
@@ -125,88 +125,88 @@ final class AmqpSettings {
                                     "The queues and topics from which clients other than JMS receive text and JSON as a"
                                             + " [data section](../jms/data-sections.md), which Spring AMQP and Vert.x need."
                                             + " `*` matches any characters."),
-                    ConfigKey.withoutComment("redelivery.delay", Value.DURATION, Builder::redeliveryDelay)
+                    ConfigKey.of("redelivery.delay", Value.DURATION, Builder::redeliveryDelay)
                             .byDefault(DEFAULTS.redeliveryDelay())
                             .within("`0` to `1d`")
                             .described("The delay after a message's second failed delivery. It doubles with each"
                                     + " further one."),
-                    ConfigKey.withoutComment("redelivery.delay.max", Value.DURATION, Builder::redeliveryDelayMax)
+                    ConfigKey.of("redelivery.delay.max", Value.DURATION, Builder::redeliveryDelayMax)
                             .byDefault(DEFAULTS.redeliveryDelayMax())
                             .within("`redelivery.delay` to `1d`")
                             .described("The limit up to which `redelivery.delay` doubles."),
-                    ConfigKey.withoutComment("redelivery.delay.first", Value.DURATION, Builder::redeliveryDelayFirst)
+                    ConfigKey.of("redelivery.delay.first", Value.DURATION, Builder::redeliveryDelayFirst)
                             .byDefault(DEFAULTS.redeliveryDelayFirst())
                             .within("`0` to `1d`")
                             .described(
                                     "The delay after a message's first failed delivery. The other `redelivery` keys do not affect it."),
-                    ConfigKey.withoutComment("lease", Value.DURATION, Builder::lease)
+                    ConfigKey.of("lease", Value.DURATION, Builder::lease)
                             .byDefault(DEFAULTS.lease())
                             .within("`1s` to `1h`")
                             .described("The time until held messages return if the server's process dies. A value"
                                     + " above `10s` acts as `10s`."),
-                    ConfigKey.withoutComment("handshake.timeout", Value.DURATION, Builder::handshakeTimeout)
+                    ConfigKey.of("handshake.timeout", Value.DURATION, Builder::handshakeTimeout)
                             .byDefault(DEFAULTS.handshakeTimeout())
                             .within("`100ms` to `1h`")
                             .described("The time for TLS, the login and opening the connection."),
-                    ConfigKey.withoutComment("idle.timeout", Value.DURATION, Builder::idleTimeout)
+                    ConfigKey.of("idle.timeout", Value.DURATION, Builder::idleTimeout)
                             .byDefault(DEFAULTS.idleTimeout())
                             .within("`200ms` to `1h`")
                             .described("The silence after which a connection is closed."),
-                    ConfigKey.withoutComment("transaction.timeout", Value.DURATION, Builder::transactionTimeout)
+                    ConfigKey.of("transaction.timeout", Value.DURATION, Builder::transactionTimeout)
                             .byDefault(DEFAULTS.transactionTimeout())
                             .within("`100ms` to `1d`")
                             .described("The time after its first send at which an open transaction is rolled back."),
-                    ConfigKey.withoutComment("outage.timeout", Value.DURATION, Builder::outageTimeout)
+                    ConfigKey.of("outage.timeout", Value.DURATION, Builder::outageTimeout)
                             .byDefault(DEFAULTS.outageTimeout())
                             .within("`0` to `1d`")
                             .described("How long the node may be unable to commit before remote clients are closed and"
                                     + " refused, so that they fail over. With `0`, they wait.")),
             new Section<>(
                     "Limits",
-                    ConfigKey.withoutComment("frame.size.max", SIZE, Builder::frameSizeMax)
+                    ConfigKey.of("frame.size.max", SIZE, Builder::frameSizeMax)
                             .byDefault(Value.formatSize(DEFAULTS.frameSizeMax()))
                             .within("4K to 1M")
                             .described("The largest frame."),
-                    ConfigKey.withoutComment("message.size.max", SIZE, Builder::messageSizeMax)
+                    ConfigKey.of("message.size.max", SIZE, Builder::messageSizeMax)
                             .byDefault(Value.formatSize(DEFAULTS.messageSizeMax()))
                             .within("1K to 16M")
                             .described("The largest encoded message."),
-                    ConfigKey.withoutComment("buffer.max", SIZE, Builder::bufferMax)
+                    ConfigKey.of("buffer.max", SIZE, Builder::bufferMax)
                             .within("4 times `message.size.max` to 1T")
                             .described(
                                     "Memory for the messages of all connections. Empty: an eighth of the heap, from"
                                             + " 64M to 256M, or [less](../operate/sizing.md#small-heaps) with a heap below 256M."),
-                    ConfigKey.withoutComment("connections.max", NUMBER, Builder::connectionsMax)
+                    ConfigKey.of("connections.max", NUMBER, Builder::connectionsMax)
                             .byDefault(DEFAULTS.connectionsMax())
                             .within("1 to 1000000")
                             .described("The maximum number of connections, excluding the JMS factories' own logins."),
-                    ConfigKey.withoutComment("handshakes.max", NUMBER, Builder::handshakesMax)
+                    ConfigKey.of("handshakes.max", NUMBER, Builder::handshakesMax)
                             .byDefault(DEFAULTS.handshakesMax())
                             .within("1 to 1000000")
                             .described("The maximum number of connections that have not logged in, per port."),
-                    ConfigKey.withoutComment("sessions.max", NUMBER, Builder::sessionsMax)
+                    ConfigKey.of("sessions.max", NUMBER, Builder::sessionsMax)
                             .byDefault(DEFAULTS.sessionsMax())
                             .within("1 to 32768")
                             .described("The maximum number of sessions of a connection."),
-                    ConfigKey.withoutComment("links.max", NUMBER, Builder::linksMax)
+                    ConfigKey.of("links.max", NUMBER, Builder::linksMax)
                             .byDefault(DEFAULTS.linksMax())
                             .within("1 to 65536")
                             .described("The maximum number of producers and consumers of a connection."),
-                    ConfigKey.withoutComment("transactions.max", NUMBER, Builder::transactionsMax)
+                    ConfigKey.of("transactions.max", NUMBER, Builder::transactionsMax)
                             .byDefault(DEFAULTS.transactionsMax())
                             .within("1 to 65536")
                             .described("The maximum number of open transactions of a connection."),
-                    ConfigKey.withoutComment("temporary.max", NUMBER, Builder::temporaryMax)
+                    ConfigKey.of("temporary.max", NUMBER, Builder::temporaryMax)
                             .byDefault(DEFAULTS.temporaryMax())
                             .within("0 to 65536")
                             .described("The maximum number of temporary destinations and non-durable subscriptions of"
                                     + " a connection."),
-                    ConfigKey.withoutComment("subscriber.backlog.max", SIZE, Builder::subscriberBacklogMax)
+                    ConfigKey.of("subscriber.backlog.max", SIZE, Builder::subscriberBacklogMax)
                             .byDefault(Value.formatSize(DEFAULTS.subscriberBacklogMax()))
                             .within("64K to 1T")
                             .described("Size of the messages that a non-durable subscription holds. Beyond it, the"
                                     + " oldest are dropped."),
-                    ConfigKey.withoutComment("selector.length.max", NUMBER, Builder::selectorLengthMax)
+                    ConfigKey.of("selector.length.max", NUMBER, Builder::selectorLengthMax)
                             .byDefault(DEFAULTS.selectorLengthMax())
                             .within("1 to 3000")
                             .described("The maximum number of characters of a subscription's selector. Other selectors"
@@ -230,7 +230,7 @@ final class AmqpSettings {
     private void readFixedKeys(Builder config) {
         SECTIONS.forEach(section -> section.keys().forEach(key -> key.reader().accept(file, config)));
         // The key has no effect, so it is in no section. The files of earlier releases have it.
-        var _ = file.read("strict.access", Value.text("text"));
+        var _ = file.read("strict.access", Value.TEXT);
     }
 
     private void readRole(String key, Grants grants) {
@@ -240,7 +240,7 @@ final class AmqpSettings {
             throw file.error(key, "is not a setting of the AMQP server: correct its spelling, or remove it", null);
         }
         Permission permission = Permission.valueOf(role.group(2).toUpperCase(Locale.ROOT));
-        List<String> patterns = file.readWithoutComment(key, PATTERNS);
+        List<String> patterns = file.read(key, PATTERNS);
         grants.put(role.group(1), permission, patterns == null ? List.of() : patterns);
     }
 }

@@ -30,7 +30,7 @@ record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, Stri
     /** A named factory has no default roles, so that a forgotten line does not grant those of an administrator. */
     static JmsSettings parseNamed(ConfigFile file) {
         for (String key : List.of("name", ROLES)) {
-            if (file.read(key, Value.text("text")) == null) {
+            if (file.read(key, Value.TEXT) == null) {
                 throw file.error(key, "is missing or empty; a named factory needs both name and roles", null);
             }
         }
@@ -65,7 +65,7 @@ record JmsSettings(String name, Set<String> roles, int idleMax, Map<String, Stri
     }
 
     private static Set<String> roles(ConfigFile file) {
-        List<String> names = file.readWithoutComment(ROLES, ROLE_NAMES);
+        List<String> names = file.read(ROLES, ROLE_NAMES);
         if (names != null && !names.isEmpty()) {
             return Set.copyOf(names);
         }

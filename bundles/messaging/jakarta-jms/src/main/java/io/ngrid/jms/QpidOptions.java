@@ -55,7 +55,7 @@ final class QpidOptions {
                         null);
             }
             String option = types.ceilingKey(key).substring(PREFIX.length());
-            Object value = file.readWithoutComment(key, kind(option, type));
+            Object value = file.read(key, kind(option, type));
             if (value != null) {
                 if (!PropertyUtil.setProperty(new JmsConnectionFactory(), option, value.toString())) {
                     throw file.refused(key, value, "the values that Qpid JMS documents for this option");

@@ -98,7 +98,7 @@ public final class TlsInitCommand implements Action {
 
     /** Lists this node and its peers. The configured peers may include this node, by ID or by host. */
     static List<String> nodes(ConfigFile file) {
-        Value<String> text = Value.text("text");
+        Value<String> text = Value.TEXT;
         String id = Objects.requireNonNullElse(file.read("node.id", text), "node-1");
         String host = Objects.requireNonNullElse(file.read("host", text), "127.0.0.1");
         List<String> peers = file.read("peers", Value.list("host:port or id@host:port", ",;\\s"), List.of());

@@ -34,7 +34,7 @@ public record Policy(String pattern, QueueSettings values) {
 
     /** Reads the keys of a policy's file. Throws {@link io.ngrid.api.ConfigurationException} if one is unknown or invalid. */
     public static Policy read(ConfigFile file) {
-        String pattern = file.readWithoutComment("pattern", Settings.PATTERN);
+        String pattern = file.read("pattern", Settings.PATTERN);
         QueueSettings values = DEFAULTS;
         for (Setting<QueueSettings, ?> setting : SETTINGS) {
             Object value = setting.read(file);

@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a Configuration Admin configuration key by key. Every error names the file, the key, the value and the allowed
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * so a key that was rejected for its case would stay rejected after the correction.
  */
 public final class ConfigFile {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigFile.class);
     private static final String FILE = "felix.fileinstall.filename";
     private static final String NO_KEYS =
             "it has no keys; restore its content, or save it with at least one key to use the defaults on purpose";
@@ -41,9 +44,6 @@ public final class ConfigFile {
     /** The keys that the container adds. Every component has a reference target. */
     private static final Pattern FOREIGN =
             Pattern.compile("(?is)(|service|component|felix|org\\.apache)\\..*|.*\\.target");
-
-    private static final Pattern QUOTED_ITEM = Pattern.compile("(^|[,;])\\s*(\"[^\"]*\"|'[^']*')");
-    static final Pattern COMMENT = Pattern.compile("\\s#|^#\\s");
 
     /** Spaces other than the ordinary one, and characters without a width. Text that is copied from a web page often has them. */
     private static final Pattern INVISIBLE =
@@ -170,7 +170,7 @@ public final class ConfigFile {
     }
 
     /**
-     * Like {@link #readWithoutComment}, for fields that tabs may separate.
+     * Reads fields that tabs may separate.
      *
      * @param key the key
      * @param kind the value's parser, which receives a space for each tab
@@ -179,7 +179,6 @@ public final class ConfigFile {
      * @throws ConfigurationException if the value is invalid
      */
     public <T> @Nullable T readFields(String key, Value<T> kind) {
-        refuseComment(key);
         return parse(key, kind, delivered(key).replace('\t', ' '));
     }
 
@@ -223,6 +222,7 @@ public final class ConfigFile {
         if (text.isEmpty()) {
             return null;
         }
+        TypingMistakes.find(kind, repaired(value).trim()).ifPresent(mistake -> refuse(key, text, mistake));
         try {
             return kind.reader().apply(text);
         } catch (ConfigurationException | IllegalArgumentException e) {
@@ -230,26 +230,12 @@ public final class ConfigFile {
         }
     }
 
-    /**
-     * Reads a value whose parser would take a trailing comment for a part of it. Only a quoted item may contain one.
-     *
-     * @param key the key
-     * @param kind the value's parser
-     * @param <T> type of the value
-     * @return the value, or null if it is missing or empty
-     * @throws ConfigurationException if the value is invalid
-     */
-    public <T> @Nullable T readWithoutComment(String key, Value<T> kind) {
-        refuseComment(key);
-        return read(key, kind);
-    }
-
-    private void refuseComment(String key) {
-        String text = repaired(delivered(key));
-        if (COMMENT.matcher(QUOTED_ITEM.matcher(text).replaceAll(",")).find()) {
-            throw error(
-                    key, "= " + Printable.value(text) + " is not allowed: a comment must be on a separate line", null);
+    /** A program whose properties are refused does not start, and neither does the node that it embeds. */
+    private void refuse(String key, String text, TypingMistakes.Mistake mistake) {
+        if (!verbatim) {
+            throw error(key, "= " + Printable.value(text) + " is not allowed: " + mistake.remedy(), mistake);
         }
+        LOG.warn("{} = {} applies as it is written, but may be a mistake: {}", key, Printable.value(text), mistake.remedy());
     }
 
     /**

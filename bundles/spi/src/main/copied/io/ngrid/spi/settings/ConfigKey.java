@@ -41,11 +41,6 @@ public record ConfigKey<B>(
         return reading(name, parser, file -> file.read(name, parser), setter);
     }
 
-    /** Declares a key that is read with {@link ConfigFile#readWithoutComment}. */
-    public static <B, T> ConfigKey<B> withoutComment(String name, Value<T> parser, BiConsumer<B, T> setter) {
-        return reading(name, parser, file -> file.readWithoutComment(name, parser), setter);
-    }
-
     /** Declares a key that is read with {@link ConfigFile#readFields}. */
     public static <B, T> ConfigKey<B> ofFields(String name, Value<T> parser, BiConsumer<B, T> setter) {
         return reading(name, parser, file -> file.readFields(name, parser), setter);

@@ -14,7 +14,7 @@ public record DeliveryRate(long count, Duration period) {
     private static final Value<Duration> PERIOD = Value.duration("1s", "366d");
 
     static final Value<DeliveryRate> VALUE =
-            new Value<>("a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m", DeliveryRate::parse);
+            PERIOD.with("a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m", DeliveryRate::parse);
 
     private static DeliveryRate parse(String text) {
         int slash = text.indexOf('/');

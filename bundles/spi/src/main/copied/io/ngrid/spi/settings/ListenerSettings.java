@@ -210,7 +210,7 @@ public record ListenerSettings(
     }
 
     static Value<Duration> duration(Duration min, Duration max, String allowed) {
-        return new Value<>(Value.DURATION.allowed() + ", " + allowed, text -> {
+        return Value.DURATION.with(Value.DURATION.allowed() + ", " + allowed, text -> {
             Duration value = Value.DURATION.reader().apply(text);
             if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
                 throw new IllegalArgumentException("not allowed: " + text);

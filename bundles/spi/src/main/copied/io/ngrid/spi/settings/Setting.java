@@ -1,6 +1,7 @@
 package io.ngrid.spi.settings;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -251,7 +252,7 @@ public final class Setting<S, T> {
 
     /** The parser, which returns an empty result for {@link #NONE}. */
     Value<Optional<T>> parser() {
-        return new Value<>(
+        return parser.with(
                 parser.allowed() + (removable ? ", or " + NONE : ""),
                 text -> removable && text.equalsIgnoreCase(NONE)
                         ? Optional.empty()
@@ -270,6 +271,14 @@ public final class Setting<S, T> {
         } catch (ConfigurationException | IllegalArgumentException e) {
             throw new SettingException("", key, ConfigFile.notAllowed(text, parser().allowed(), e), e);
         }
+    }
+
+    /** Like {@link #parse}, for a value that an operator has typed. */
+    public @Nullable T parseTyped(String text) {
+        if (TypingMistakes.hasAmbiguousUnit(parser, text)) {
+            throw new SettingException("", key, Printable.value(text) + " is not allowed: " + TypingMistakes.UNIT, null);
+        }
+        return parse(text);
     }
 
     /** Returns the value that a file specifies, or null. */

@@ -39,7 +39,7 @@ public record SingletonSettings(String name, Duration lease, Duration shutdownGr
         relevant.keySet().removeIf(key -> !key.startsWith("ngrid."));
         relevant.put("service.pid", source); // ConfigFile reports this as the source of errors
         ConfigFile file = new ConfigFile(relevant);
-        String name = file.read(NAME, Value.text("name of a singleton").map(Names::checkLock));
+        String name = file.read(NAME, Value.freeText("name of a singleton").map(Names::checkLock));
         if (name == null) {
             throw file.refused(NAME, "", "name of a singleton");
         }

@@ -18,12 +18,26 @@ import java.util.regex.Pattern;
  * @param allowed describes the allowed values, for error messages
  * @param reader parses a non-empty text; throws {@link IllegalArgumentException} or
  *     {@link ConfigurationException} if it is invalid
+ * @param syntax selects the mistakes for which a file is refused. The reader accepts them, because it also reads stored values
  * @param <T> the parsed type
  */
-public record Value<T>(String allowed, Function<String, T> reader) {
+public record Value<T>(String allowed, Function<String, T> reader, Syntax syntax) {
+    /** What a value's text can be mistaken for. */
+    public enum Syntax {
+        /** Any text, which stays as it is written. */
+        FREE,
+        /** A text that has neither a comment nor typographic quotes. */
+        STRICT,
+        /** A strict text that may end in a unit of time. */
+        TIME
+    }
+
+    /** Any text, as it is written. */
+    public static final Value<String> TEXT = freeText("text");
+
     /** A whole number and a unit. */
     public static final Value<Duration> DURATION =
-            new Value<>("a whole number with the unit ms, s, m, h or d, as in 100ms", Value::readDuration);
+            new Value<>("a whole number with the unit ms, s, m, h or d, as in 100ms", Value::readDuration, Syntax.TIME);
 
     /** True or false. */
     public static final Value<Boolean> FLAG = oneOf("true", "false").map("true"::equals);
@@ -40,6 +54,21 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     private static final List<String> TIME_UNITS = List.of("d", "h", "m", "s", "ms");
     private static final long[] UNIT_MILLIS = {86_400_000, 3_600_000, 60_000, 1_000, 1};
 
+    /** Creates a parser with a strict syntax. */
+    public Value(String allowed, Function<String, T> reader) {
+        this(allowed, reader, Syntax.STRICT);
+    }
+
+    /** Returns another parser for the same syntax. */
+    public <R> Value<R> with(String otherAllowed, Function<String, R> otherReader) {
+        return new Value<>(otherAllowed, otherReader, syntax);
+    }
+
+    /** Accepts a text that has no syntax, such as an element. */
+    public static Value<String> freeText(String allowed) {
+        return new Value<>(allowed, Function.identity(), Syntax.FREE);
+    }
+
     /**
      * Converts the parsed value to another type.
      *
@@ -48,11 +77,11 @@ public record Value<T>(String allowed, Function<String, T> reader) {
      * @return the parser
      */
     public <R> Value<R> map(Function<? super T, ? extends R> conversion) {
-        return new Value<>(allowed, text -> conversion.apply(reader.apply(text)));
+        return with(allowed, text -> conversion.apply(reader.apply(text)));
     }
 
     /**
-     * Accepts any text.
+     * Accepts a name or another text that its user checks.
      *
      * @param allowed describes the expected text
      * @return the parser
@@ -101,7 +130,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     public static Value<Duration> duration(String min, String max) {
         Duration least = readDuration(min);
         Duration most = readDuration(max);
-        return new Value<>("a whole number with the unit ms, s, m, h or d, from " + min + " to " + max, text -> {
+        return DURATION.with("a whole number with the unit ms, s, m, h or d, from " + min + " to " + max, text -> {
             Duration time = readDuration(text);
             return require(time.compareTo(least) >= 0 && time.compareTo(most) <= 0, time);
         });
@@ -176,7 +205,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
      * @return the parser
      */
     public static <T> Value<T> wordOr(String word, T meaning, Value<T> other) {
-        return new Value<>(
+        return other.with(
                 word + ", or " + other.allowed(),
                 text -> text.equalsIgnoreCase(word) ? meaning : other.reader().apply(text));
     }
@@ -215,7 +244,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(String.valueOf(e.getMessage()), e);
         }
-        if (ConfigFile.COMMENT.matcher(text).find() && Files.notExists(path)) {
+        if (TypingMistakes.COMMENT.matcher(text).find() && Files.notExists(path)) {
             throw new ConfigurationException("a comment must be on a separate line");
         }
         return path;

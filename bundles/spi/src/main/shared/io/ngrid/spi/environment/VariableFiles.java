@@ -7,6 +7,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.ConfigLines;
 import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.TypingMistakes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,10 @@ public final class VariableFiles {
 
     private static @Nullable ConfigurationException error(Map<String, ?> content, Consumer<Map<String, ?>> parser) {
         try {
-            parser.accept(content);
+            var _ = TypingMistakes.tolerate(content, values -> { // the bundles report these, and decide whether to start
+                parser.accept(values);
+                return values;
+            });
             return null;
         } catch (ConfigurationException e) {
             return e;

@@ -11,6 +11,7 @@ import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.TypingMistakes;
 import java.util.Dictionary;
 import java.util.Map;
 import java.util.Objects;
@@ -111,11 +112,17 @@ public final class AmqpComponent implements ManagedService {
         }
         String problem = null;
         try {
-            AmqpFile file = AmqpFile.parse(content);
-            if (applied != null) {
-                ConfigFile.refuseEmptied(new ConfigFile(running == null ? Map.of() : applied.settings()), new ConfigFile(content));
-                new OmittedKeys(applied, file).refuseIfWidening();
+            if (applied == null) {
+                AmqpFile first = TypingMistakes.tolerate(content, AmqpFile::parse);
+                start(first);
+                applied = first;
+                gateway.show(Objects.requireNonNull(running).server(), first, mistakeIn(content));
+                return;
             }
+            AmqpFile file = AmqpFile.parse(content);
+            ConfigFile.refuseEmptied(
+                    new ConfigFile(running == null ? Map.of() : applied.settings()), new ConfigFile(content));
+            new OmittedKeys(applied, file).refuseIfWidening();
             apply(file);
             applied = file;
         } catch (NGridException e) {
@@ -127,6 +134,17 @@ public final class AmqpComponent implements ManagedService {
         }
         publishRefusal(applied == null ? null : problem);
         gateway.show(running == null ? null : running.server(), running == null ? null : running.file(), problem);
+    }
+
+    private static @Nullable String mistakeIn(Map<String, ?> content) {
+        try {
+            var _ = AmqpFile.parse(content);
+            return null;
+        } catch (ConfigurationException e) {
+            String mistake = "etc/" + AmqpFile.NAME + ": " + SettingException.withoutSource(e) + ". " + TypingMistakes.TOLERATED + ".";
+            LOG.error("{}", mistake);
+            return mistake;
+        }
     }
 
     private void publishRefusal(@Nullable String reason) {

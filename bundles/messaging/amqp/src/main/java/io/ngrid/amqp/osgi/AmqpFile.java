@@ -38,7 +38,7 @@ record AmqpFile(
     static AmqpFile parse(Map<String, ?> properties) {
         ConfigFile file = new ConfigFile(properties);
         String realm =
-                Objects.requireNonNullElse(file.readWithoutComment("realm", Value.text("a JAAS realm")), DEFAULT_REALM);
+                Objects.requireNonNullElse(file.read("realm", Value.text("a JAAS realm")), DEFAULT_REALM);
         // The container's own properties stay, because they identify the file.
         Map<String, String> settings = new HashMap<>();
         properties.forEach((key, value) -> settings.put(key, ConfigFile.text(value)));
@@ -55,7 +55,7 @@ record AmqpFile(
         Map<String, String> needingRestart = new HashMap<>(Map.of("realm", realm));
         for (String spelled : file.otherKeys()) {
             String key = spelled.toLowerCase(Locale.ROOT);
-            String value = file.read(spelled, Value.text("text"));
+            String value = file.read(spelled, Value.TEXT);
             if (value != null && !key.startsWith(ROLE) && !key.matches("strict\\.access|auto\\.create")) {
                 needingRestart.put(key, value);
             }

@@ -37,7 +37,7 @@ final class UndeliveredEdits implements AutoCloseable {
     private void check() {
         try {
             ConfigFile file = new ConfigFile(properties);
-            file.otherKeys().forEach(key -> file.read(key, Value.text("text")));
+            file.otherKeys().forEach(key -> file.read(key, Value.TEXT));
             problem = Optional.empty();
         } catch (ConfigurationException e) {
             problem = Optional.of("etc/" + AmqpFile.NAME + " is not applied: " + SettingException.withoutSource(e));

@@ -43,10 +43,13 @@ class AmqpComponentTest {
 
     private final int port = Ports.free(1)[0];
     private final Map<Class<?>, Object> services = new HashMap<>();
-    private final AmqpComponent component = new AmqpComponent(
-            context(), fake(ConfigurationAdmin.class, (proxy, method, arguments) -> new Configuration[0]));
+    private AmqpComponent component = newComponent();
     private int announcements;
     private URI firstLogin;
+
+    private AmqpComponent newComponent() {
+        return new AmqpComponent(context(), fake(ConfigurationAdmin.class, (_, _, _) -> new Configuration[0]));
+    }
 
     private BundleContext context() {
         Object reference = fake(ServiceReference.class, (proxy, method, arguments) -> new Bundle[1]);
@@ -175,6 +178,19 @@ class AmqpComponentTest {
         assertThat(logIn(ADMIN)).isNotEqualTo(firstLogin);
         assertThat(gateway().problem().orElse("")).doesNotContain("not applied");
         new Socket(InetAddress.getLoopbackAddress(), port).close();
+    }
+
+    @Test
+    void aTypingMistakeRefusesAnEditButNoStart() throws IOException {
+        configure(Map.of("lease", "1M"));
+        assertRefused("M could mean minutes or months");
+        component.deactivate();
+
+        component = newComponent();
+        configure(Map.of("lease", "1M", "role.shop.send", "a, \u201Cb\u201D"));
+
+        assertThat(gateway().problem().orElseThrow()).contains("lease = 1M is not allowed", "applies anyway");
+        assertThat(logIn(Set.of("shop"))).isNotNull();
     }
 
     @Test

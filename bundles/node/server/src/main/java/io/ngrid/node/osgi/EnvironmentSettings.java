@@ -7,8 +7,10 @@ import io.ngrid.spi.environment.KarafConfiguration;
 import io.ngrid.spi.environment.VariableFiles;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.MergedDeclarations;
+import io.ngrid.spi.settings.SettingException;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
+import io.ngrid.spi.settings.TypingMistakes;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -96,8 +98,19 @@ public final class EnvironmentSettings {
                     Files.newDirectoryStream(etc, "io.ngrid." + table.kind() + "-*.cfg")) {
                 for (Path file : declared) {
                     String pid = file.getFileName().toString().replaceFirst("-(.*)\\.cfg$", "~$1");
-                    files.check(file, karaf.read(pid, file), content -> table.read(new ConfigFile(content)));
+                    files.check(file, karaf.read(pid, file), content -> checkObject(table, content));
                 }
+            }
+        }
+    }
+
+    /** A typing mistake must not stop the node. The object keeps its stored settings, and the node reports the file. */
+    private static void checkObject(SettingsTable<?> table, Map<String, ?> content) {
+        try {
+            var _ = table.read(new ConfigFile(content));
+        } catch (SettingException e) {
+            if (!TypingMistakes.isCauseOf(e)) {
+                throw e;
             }
         }
     }

@@ -11,6 +11,8 @@ import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.RefusedFiles;
+import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.TypingMistakes;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportFactory;
@@ -103,8 +105,18 @@ public final class NodeRunner {
     }
 
     private void tryStart(ConfigFile file) {
+        ConfigurationException mistake = null;
         try {
-            NGridConfig config = NodeConfigParser.parse(file);
+            NGridConfig config =
+                    TypingMistakes.tolerate(desiredProperties, values -> NodeConfigParser.parse(new ConfigFile(values)));
+            try {
+                var _ = NodeConfigParser.parse(file);
+            } catch (SettingException e) {
+                if (!DataDirectory.holdsData(config.dataDirectory())) {
+                    throw e;
+                }
+                mistake = e;
+            }
             checkLosses(file, () -> identity.check(file, config));
             running = start(config, file.source());
         } catch (ConfigurationException e) {
@@ -113,8 +125,12 @@ public final class NodeRunner {
         }
         scheduler.reset();
         new LastGoodFile(file).save();
-        refused.accept(NodeComponent.PID);
-        warnAboutDataDirectory(running, file);
+        if (mistake == null) {
+            refused.accept(NodeComponent.PID);
+            warnAboutDataDirectory(running, file);
+        } else {
+            refuse(mistake.getMessage() + ". " + TypingMistakes.TOLERATED);
+        }
     }
 
     /** An operator who has deleted the identity starts another node on purpose, so the previous settings no longer count. */

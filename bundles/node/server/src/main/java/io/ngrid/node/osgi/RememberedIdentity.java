@@ -215,7 +215,7 @@ final class RememberedIdentity {
     }
 
     private static boolean isOmitted(ConfigFile source, String key) {
-        return source.read(key, Value.text("text")) == null;
+        return source.read(key, Value.TEXT) == null;
     }
 
     static boolean isAlone(NGridConfig config) {

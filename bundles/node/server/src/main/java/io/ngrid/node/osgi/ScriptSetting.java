@@ -6,6 +6,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.environment.KarafConfiguration;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.KarafParser;
+import io.ngrid.spi.settings.TypingMistakes;
 import io.ngrid.spi.settings.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,6 @@ import java.util.Objects;
  * for a node that cannot start.
  */
 public final class ScriptSetting {
-    private static final Value<String> TEXT = Value.text("text");
-
     private ScriptSetting() {}
 
     /**
@@ -45,18 +44,21 @@ public final class ScriptSetting {
     static String value(String key, Path etc) {
         Path path = etc.resolve(NodeComponent.PID + ".cfg");
         boolean missing = Files.notExists(path);
-        ConfigFile file = new ConfigFile(missing ? Map.of("service.pid", NodeComponent.PID) : read(etc, path));
+        Map<String, Object> values = missing ? Map.of("service.pid", NodeComponent.PID) : read(etc, path);
+        ConfigFile file = new ConfigFile(values);
         return switch (key) {
             case "data.directory" ->
-                NodeConfigParser.effectiveDirectory(file).toAbsolutePath().toString();
+                TypingMistakes.tolerate(values, each -> NodeConfigParser.effectiveDirectory(new ConfigFile(each)))
+                        .toAbsolutePath()
+                        .toString();
             case "node.id" ->
                 missing
                         ? ""
                         : file.read(
                                 key,
-                                TEXT,
+                                Value.TEXT,
                                 NGridConfig.builder().build().nodeId().value());
-            default -> file.read(key, TEXT, "");
+            default -> file.read(key, Value.TEXT, "");
         };
     }
 

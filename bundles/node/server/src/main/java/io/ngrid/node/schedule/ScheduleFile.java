@@ -22,8 +22,8 @@ public final class ScheduleFile {
     public static final Value<String> NAME =
             Value.text(Settings.name("map").allowed()).map(name -> Names.check("schedule", name));
 
-    private static final Value<String> ELEMENT = Value.text("text of at most 8 KiB");
-    private static final Value<String> ORDERING_KEY = Value.text(
+    private static final Value<String> ELEMENT = Value.freeText("text of at most 8 KiB");
+    private static final Value<String> ORDERING_KEY = Value.freeText(
                     "1 to " + OfferOptions.MAX_ORDERING_KEY + " characters")
             .map(key -> OfferOptions.NONE.withOrderingKey(key).orderingKey().orElseThrow());
     private static final Value<Optional<Duration>> TTL =
@@ -45,12 +45,12 @@ public final class ScheduleFile {
             ConfigKey.of("zone", Occurrences.ZONE, (ScheduleFile file, ZoneId zone) -> file.zone = zone)
                     .described(
                             "The time zone of `cron`. It is required, because the default zones of the nodes could differ."),
-            ConfigKey.withoutComment(
+            ConfigKey.of(
                             "queue",
                             Settings.name("queue"),
                             (ScheduleFile file, String queue) -> file.targets.add(queue))
                     .described("The queue that receives the element. Set either this key or `topic`."),
-            ConfigKey.withoutComment(
+            ConfigKey.of(
                             "topic",
                             Settings.name("topic"),
                             (ScheduleFile file, String topic) -> file.targets.add(Names.ofTopic(topic)))

@@ -41,7 +41,7 @@ public record NodeOption<T>(String key, Value<T> parser, String defaultValue) {
     }
 
     private Value<String> validated() {
-        return new Value<>(parser.allowed(), text -> {
+        return parser.with(parser.allowed(), text -> {
             var _ = parser.reader().apply(text);
             return text;
         });

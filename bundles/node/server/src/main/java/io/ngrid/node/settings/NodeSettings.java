@@ -48,7 +48,7 @@ public final class NodeSettings {
             Value.text(alphabet(Names.MAX_NODE_ID)).map(id -> new NodeId(id).value());
     private static final Value<Integer> QUORUM =
             Value.wordOr("majority", 0L, Value.number(1, Integer.MAX_VALUE)).map(Math::toIntExact);
-    private static final Value<Duration> DOWNTIME = new Value<>(
+    private static final Value<Duration> DOWNTIME = Value.DURATION.with(
             "0 to 3650d, as " + Value.DURATION.allowed(),
             Value.duration("0", "3650d").reader());
     private static final Value<Long> BYTES = Value.size(65_536, 1L << 40);
@@ -143,10 +143,10 @@ public final class NodeSettings {
                             .byDefault(DEFAULTS.tls().verify())
                             .described("What a peer's certificate must name: its address, or its ID as the common"
                                     + " name."),
-                    ConfigKey.withoutComment("tls.protocols", Value.JDK_NAMES, Builder::tlsProtocols)
+                    ConfigKey.of("tls.protocols", Value.JDK_NAMES, Builder::tlsProtocols)
                             .within("JDK names")
                             .described("Allowed TLS versions. Empty: the JDK's defaults."),
-                    ConfigKey.withoutComment("tls.ciphers", Value.JDK_NAMES, Builder::tlsCiphers)
+                    ConfigKey.of("tls.ciphers", Value.JDK_NAMES, Builder::tlsCiphers)
                             .within("JDK names")
                             .described("Allowed cipher suites. Empty: the JDK's defaults.")),
             new Section<>(

@@ -122,6 +122,21 @@ class NodeRunnerTest {
     }
 
     @Test
+    void aTypingMistakeStopsOnlyANodeWithoutData() {
+        Map<String, Object> mistaken = settings("operation.timeout", "3M", "backup.directory", "\u201C/backups\u201D");
+        runner.configure(mistaken);
+        assertThat(registered).isEmpty();
+
+        runner.configure(settings());
+        runner.unconfigure();
+        runner.configure(mistaken);
+
+        assertThat(registered).hasSize(1);
+        assertThat(properties.get("ngrid.operation.timeout")).isEqualTo(180_000L);
+        assertThat(refused).singleElement().asString().contains("is not allowed", "applies anyway");
+    }
+
+    @Test
     void retriesStartUntilPortIsFree() throws Exception {
         try (ServerSocket occupied = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
             runner.configure(settings("port", "" + occupied.getLocalPort()));

@@ -43,7 +43,7 @@ public final class SettingsText {
                 continue;
             }
             // A queue without a topic shows an empty one, so that value ends a subscription.
-            Object value = text.isEmpty() && setting.key().equals("topic") ? null : setting.parse(text);
+            Object value = text.isEmpty() && setting.key().equals("topic") ? null : setting.parseTyped(text);
             // Forms submit defaults too. Leaving a newer setting unset allows other changes below its feature level.
             if (setting.level() <= FeatureLevel.OLDEST_SERVED || !Objects.equals(value, setting.effective(current))) {
                 next = setting.with(next, value);
