@@ -198,7 +198,9 @@ final class GridObject<S> {
         S fromCluster = cluster;
         S fromFile = file;
         if (declared != null && isHeld() && fromCluster != null) {
-            List<S> held = declared.held().stream().flatMap(each -> Stream.ofNullable(each.get())).toList();
+            List<S> held = declared.held().stream()
+                    .flatMap(each -> Stream.ofNullable(each.get()))
+                    .toList();
             effective = new Effective<>(fromCluster, kind.closest(held, fromCluster));
             return;
         }

@@ -30,7 +30,8 @@ final class ObjectFiles<S> extends DeclaredFiles<S> {
     private Map<String, Declaration<S>> current = Map.of();
 
     /** @param completion supplies the settings of a file together with those that it inherits, or null while those are unknown */
-    ObjectFiles(BundleContext bundle, GridObjects<S> objects, BiFunction<S, ConfigFile, Supplier<@Nullable S>> completion) {
+    ObjectFiles(
+            BundleContext bundle, GridObjects<S> objects, BiFunction<S, ConfigFile, Supplier<@Nullable S>> completion) {
         super(bundle, objects.kind().label());
         this.objects = objects;
         this.completion = completion;
@@ -72,11 +73,17 @@ final class ObjectFiles<S> extends DeclaredFiles<S> {
         ConfigFile file = files.getFirst().file();
         S settings = files.getFirst().content();
         // Files that agree leave no doubt about a new object.
-        boolean agree = files.size() > 1 && files.stream().map(Version::content).distinct().count() == 1;
+        boolean agree = files.size() > 1
+                && files.stream().map(Version::content).distinct().count() == 1;
         boolean isSettled = declaration.status() == Status.SETTLED;
         if (settings != null && (isSettled || declaration.status() == Status.NEW || agree)) {
             return new FileVersion<>(
-                    settings, table.keysIn(file), file.source(), completion.apply(settings, file), List.of(), isSettled);
+                    settings,
+                    table.keysIn(file),
+                    file.source(),
+                    completion.apply(settings, file),
+                    List.of(),
+                    isSettled);
         }
         List<Supplier<@Nullable S>> held = files.stream()
                 .map(each -> completion.apply(table.readValidKeys(each.file(), name), each.file()))

@@ -115,7 +115,8 @@ class ObjectFilesTest {
 
         assertThat(orders.effective())
                 .isEqualTo(new GridObject.Effective<>(stored, stored.withClasses(List.of("Old = New", "Line"))));
-        assertThat(orders.pendingProposal(new FakeNode((method, args) -> 0L), stored)).isNull();
+        assertThat(orders.pendingProposal(new FakeNode((method, args) -> 0L), stored))
+                .isNull();
         assertThat(refused).hasSize(3).allMatch(reason -> reason.contains("orders is already declared in a"));
     }
 

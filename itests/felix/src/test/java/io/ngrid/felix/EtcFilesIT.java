@@ -135,7 +135,13 @@ class EtcFilesIT {
         Path file = directory.resolve("io.ngrid.queue-" + label + ".cfg");
         Files.write(file, List.of("name = " + name, "capacity = " + capacity));
         Files.setLastModifiedTime(file, FileTime.fromMillis(1_000));
-        return Map.of("name", name, "capacity", capacity, "felix.fileinstall.filename", file.toUri().toString());
+        return Map.of(
+                "name",
+                name,
+                "capacity",
+                capacity,
+                "felix.fileinstall.filename",
+                file.toUri().toString());
     }
 
     /** Once this edit has settled and applied, any earlier file would have applied too. */
@@ -156,7 +162,8 @@ class EtcFilesIT {
     private static void awaitFindings(Container container, boolean twoFiles) throws ReflectiveOperationException {
         Object monitoring = call(container.service(MANAGEMENT), "monitoring");
         await().atMost(Timeouts.HANG)
-                .until(() -> call(monitoring, "findings").toString().contains("orders is already declared in") == twoFiles);
+                .until(() ->
+                        call(monitoring, "findings").toString().contains("orders is already declared in") == twoFiles);
     }
 
     /** The classes of the bundles differ from those on the class path. */

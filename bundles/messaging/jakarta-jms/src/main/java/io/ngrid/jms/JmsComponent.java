@@ -67,8 +67,9 @@ public final class JmsComponent extends DeclaredFiles<JmsComponent.Content> {
 
     // Guarded by this.
     private @Nullable Function<Set<String>, URI> logins;
-    private final Map<String, ConfiguredFactory> factories = new TreeMap<>(
-            Comparator.<String, Boolean>comparing(ConfiguredFactory.MAIN_PID::equals).thenComparing(Comparator.naturalOrder()));
+    private final Map<String, ConfiguredFactory> factories =
+            new TreeMap<>(Comparator.<String, Boolean>comparing(ConfiguredFactory.MAIN_PID::equals)
+                    .thenComparing(Comparator.naturalOrder()));
     private Map<String, Refusal> refusedFiles = Map.of();
     private String shown = "";
 
@@ -146,13 +147,13 @@ public final class JmsComponent extends DeclaredFiles<JmsComponent.Content> {
         Map<String, JmsSettings> wanted = new HashMap<>();
         declarations.values().stream()
                 .flatMap(each -> each.first().stream())
-                .forEach(file -> wanted.put(file.pid(), Objects.requireNonNull(file.content()).settings()));
+                .forEach(file -> wanted.put(
+                        file.pid(), Objects.requireNonNull(file.content()).settings()));
         factories.forEach((pid, factory) -> {
             JmsSettings next = wanted.get(pid);
             String name = factory.appliedName();
             // A factory whose new roles are refused keeps its previous name, unless another file has that now.
-            if (next == null
-                    || (name != null && !name.equals(next.name()) && declarations.containsKey(name))) {
+            if (next == null || (name != null && !name.equals(next.name()) && declarations.containsKey(name))) {
                 factory.unconfigure();
             }
         });

@@ -25,7 +25,8 @@ import org.osgi.service.cm.ConfigurationListener;
 class JmsComponentTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final Set<Set<String>> accepted = new HashSet<>(Set.of(Set.of("admin"), Set.of("a", "b")));
-    private final JmsComponent component = new JmsComponent(context(), fake(ConfigurationAdmin.class, (_, _, _) -> null));
+    private final JmsComponent component =
+            new JmsComponent(context(), fake(ConfigurationAdmin.class, (_, _, _) -> null));
     private final Function<Set<String>, URI> logins = roles -> {
         if (!accepted.contains(roles)) {
             throw new ConfigurationException("refused");
@@ -174,8 +175,9 @@ class JmsComponentTest {
         configure("b", Map.of("name", "x", "roles", "admin"));
         configure("a", Map.of("name", "x", "roles", "a, b"));
 
-        awaitProblem("etc/io.ngrid.jms.factory-b.cfg is not applied: etc/io.ngrid.jms.factory-a.cfg already uses the name"
-                + " x-jakarta; change the key jakarta.name");
+        awaitProblem(
+                "etc/io.ngrid.jms.factory-b.cfg is not applied: etc/io.ngrid.jms.factory-a.cfg already uses the name"
+                        + " x-jakarta; change the key jakarta.name");
         assertThat(eventsUntilDeactivated()).startsWith("+x-jakarta", "-x-jakarta", "+x-jakarta", "+problem");
     }
 

@@ -235,7 +235,11 @@ public final class ConfigFile {
         if (!verbatim) {
             throw error(key, "= " + Printable.value(text) + " is not allowed: " + mistake.remedy(), mistake);
         }
-        LOG.warn("{} = {} applies as it is written, but may be a mistake: {}", key, Printable.value(text), mistake.remedy());
+        LOG.warn(
+                "{} = {} applies as it is written, but may be a mistake: {}",
+                key,
+                Printable.value(text),
+                mistake.remedy());
     }
 
     /**

@@ -30,7 +30,11 @@ public record Declaration<D>(List<Version<D>> files, Status status) {
      *
      * @param content null if it is invalid
      */
-    public record Version<D>(String pid, @Nullable String name, ConfigFile file, @Nullable D content) {}
+    public record Version<D>(
+            String pid,
+            @Nullable String name,
+            ConfigFile file,
+            @Nullable D content) {}
 
     /** Returns the first valid file. */
     public Optional<Version<D>> first() {

@@ -137,7 +137,9 @@ public abstract class DeclaredFiles<D> {
     private synchronized void list(String pid) {
         if (pid.startsWith("io.ngrid.")) {
             String escaped = pid.replaceAll("[\\\\*()]", "\\\\$0");
-            list("(&(service.pid=" + escaped + ")" + filter + ")", byPid.containsKey(pid) ? Map.of(pid, Map.of()) : Map.of());
+            list(
+                    "(&(service.pid=" + escaped + ")" + filter + ")",
+                    byPid.containsKey(pid) ? Map.of(pid, Map.of()) : Map.of());
         }
     }
 
@@ -147,7 +149,8 @@ public abstract class DeclaredFiles<D> {
         }
         Map<String, Map<String, ?>> changes = new HashMap<>(unlessListed);
         try {
-            for (Configuration each : Objects.requireNonNullElse(admin.listConfigurations(selection), new Configuration[0])) {
+            for (Configuration each :
+                    Objects.requireNonNullElse(admin.listConfigurations(selection), new Configuration[0])) {
                 try {
                     Dictionary<String, Object> properties = each.getProcessedProperties(listener.getReference());
                     if (properties != null) {
@@ -221,10 +224,13 @@ public abstract class DeclaredFiles<D> {
         byName.forEach((name, files) -> {
             files.sort(Comparator.comparing(Received::order));
             for (Received each : files.subList(1, files.size())) {
-                problems.putIfAbsent(each.pid, problem(conflict(name, each.version(), files.getFirst().version())));
+                problems.putIfAbsent(
+                        each.pid,
+                        problem(conflict(name, each.version(), files.getFirst().version())));
             }
             declarations.put(
-                    name, new Declaration<>(files.stream().map(Received::version).toList(), status(name, files, problems)));
+                    name,
+                    new Declaration<>(files.stream().map(Received::version).toList(), status(name, files, problems)));
         });
         if (!declarations.equals(applied)) {
             apply(declarations);
@@ -248,8 +254,8 @@ public abstract class DeclaredFiles<D> {
         if (awaited != null && nanoTime() - first.changedNanos > DELIVERY_NANOS) {
             problems.putIfAbsent(
                     first.pid,
-                    problem(first.version().file().source() + " waits for " + awaited + ", which may also declare the " + label + " "
-                            + name + ", and which Karaf has not delivered; correct or delete that file"));
+                    problem(first.version().file().source() + " waits for " + awaited + ", which may also declare the "
+                            + label + " " + name + ", and which Karaf has not delivered; correct or delete that file"));
         }
         return awaited != null ? Status.WAITING : first.isSettled ? Status.SETTLED : Status.NEW;
     }
@@ -319,16 +325,20 @@ public abstract class DeclaredFiles<D> {
             File path = path();
             modified = path == null ? 0 : path.lastModified();
             changedNanos = nanoTime();
-            // The time of a file that is in use proves nothing, because Karaf may have read it before a copy restored an old time.
+            // The time of a file that is in use proves nothing, because Karaf may have read it before a copy restored
+            // an old time.
             long ageNanos = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - modified);
             boolean isMissing = valid == null && path != null && !path.exists();
             mayBeHalfWritten = path != null && (valid != null || isMissing || ageNanos < SETTLE_NANOS);
             isMerged = MergedDeclarations.in(file).isPresent();
             problem = null;
             D content = null;
-            // Karaf keeps the configuration of a file that was deleted while it was stopped. A feature writes its file a moment later.
+            // Karaf keeps the configuration of a file that was deleted while it was stopped. A feature writes its file
+            // a moment later.
             if (isMissing) {
-                String message = path + " no longer exists, so this node ignores its settings; remove its configuration with config:delete \"" + pid + "\"";
+                String message = path
+                        + " no longer exists, so this node ignores its settings; remove its configuration with config:delete \""
+                        + pid + "\"";
                 problem = new Refusal(Cause.DELETED_FILE, new ConfigurationException(message), "");
             } else {
                 try {
@@ -336,7 +346,9 @@ public abstract class DeclaredFiles<D> {
                     lastContent = content;
                 } catch (ConfigurationException e) {
                     problem = new Refusal(
-                            Cause.FILE, e, valid == null ? "; the file is ignored" : "; its previous settings remain in effect");
+                            Cause.FILE,
+                            e,
+                            valid == null ? "; the file is ignored" : "; its previous settings remain in effect");
                 }
             }
             try {

@@ -276,7 +276,8 @@ public final class Setting<S, T> {
     /** Like {@link #parse}, for a value that an operator has typed. */
     public @Nullable T parseTyped(String text) {
         if (TypingMistakes.hasAmbiguousUnit(parser, text)) {
-            throw new SettingException("", key, Printable.value(text) + " is not allowed: " + TypingMistakes.UNIT, null);
+            throw new SettingException(
+                    "", key, Printable.value(text) + " is not allowed: " + TypingMistakes.UNIT, null);
         }
         return parse(text);
     }

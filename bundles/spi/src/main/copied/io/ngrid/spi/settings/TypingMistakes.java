@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds the mistakes that a parser would accept with another meaning: a trailing comment, typographic quotes, and the unit M. */
 public final class TypingMistakes {
     /** Follows the report of a mistake that {@link #tolerate} has accepted. */
-    public static final String TOLERATED = "So that the data stays available, the file applies anyway, with M as minutes and with quotes as a part of their value";
+    public static final String TOLERATED =
+            "So that the data stays available, the file applies anyway, with M as minutes and with quotes as a part of their value";
 
     static final Pattern COMMENT = Pattern.compile("\\s#|^#\\s");
     static final String UNIT = "M could mean minutes or months; write m for minutes, or a number of days, as in 30d";
@@ -54,7 +55,9 @@ public final class TypingMistakes {
         }
         String unquoted = QUOTED.matcher(written).replaceAll(",");
         boolean hasComment = COMMENT.matcher(unquoted).find();
-        if (kind.syntax() == Value.Syntax.FREE || !(hasComment || TYPOGRAPHIC.matcher(unquoted).find()) || isFile(text)) {
+        if (kind.syntax() == Value.Syntax.FREE
+                || !(hasComment || TYPOGRAPHIC.matcher(unquoted).find())
+                || isFile(text)) {
             return Optional.empty();
         }
         if (hasComment) { // never tolerated, because its words would become roles or patterns
@@ -99,7 +102,8 @@ public final class TypingMistakes {
                     throw e;
                 }
                 String key = values.keySet().stream()
-                        .filter(name -> ConfigFile.repaired(name).replace("\uFEFF", "").equalsIgnoreCase(e.key()))
+                        .filter(name ->
+                                ConfigFile.repaired(name).replace("\uFEFF", "").equalsIgnoreCase(e.key()))
                         .findAny()
                         .orElse(e.key());
                 if (mistake.literal.equals(values.put(key, mistake.literal))) {

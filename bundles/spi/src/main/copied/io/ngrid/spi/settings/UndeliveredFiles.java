@@ -21,7 +21,9 @@ final class UndeliveredFiles {
     void delivered(Path file, String factoryPid) {
         if (delivered.add(file) && names.remove(file) == null) {
             Pattern kind = Pattern.compile(Pattern.quote(factoryPid) + "([-~].*)?\\.cfg");
-            String[] siblings = file.resolveSibling("").toFile().list((_, name) -> kind.matcher(name).matches());
+            String[] siblings = file.resolveSibling("")
+                    .toFile()
+                    .list((_, name) -> kind.matcher(name).matches());
             for (String sibling : Objects.requireNonNullElse(siblings, new String[0])) {
                 Path other = file.resolveSibling(sibling);
                 if (!delivered.contains(other)) {
@@ -45,7 +47,8 @@ final class UndeliveredFiles {
         String name = names.isEmpty() ? "" : name(file);
         for (Map.Entry<Path, String> other : names.entrySet()) {
             String text = other.getValue();
-            if ((text.equals(name) || (text.contains("$") && RawConfigFile.yields(text, name))) && Files.exists(other.getKey())) {
+            if ((text.equals(name) || (text.contains("$") && RawConfigFile.yields(text, name)))
+                    && Files.exists(other.getKey())) {
                 return other.getKey();
             }
         }

@@ -93,10 +93,12 @@ public final class VariableFiles {
 
     private static @Nullable ConfigurationException error(Map<String, ?> content, Consumer<Map<String, ?>> parser) {
         try {
-            var _ = TypingMistakes.tolerate(content, values -> { // the bundles report these, and decide whether to start
-                parser.accept(values);
-                return values;
-            });
+            var _ = TypingMistakes.tolerate(
+                    content,
+                    values -> { // the bundles report these, and decide whether to start
+                        parser.accept(values);
+                        return values;
+                    });
             return null;
         } catch (ConfigurationException e) {
             return e;

@@ -57,8 +57,7 @@ class ConfigFileTest {
         String text = "1" + " ".repeat(3_000_000) + "x";
 
         assertThat(with("k", text).read("k", TEXT)).hasSameSizeAs(text);
-        assertThatThrownBy(() -> with("k", text).read("k", Value.rate(1)))
-                .isInstanceOf(ConfigurationException.class);
+        assertThatThrownBy(() -> with("k", text).read("k", Value.rate(1))).isInstanceOf(ConfigurationException.class);
         assertThat(with("k", "a, ,\n b\t;c").read("k", LIST)).containsExactly("a", "b", "c");
     }
 

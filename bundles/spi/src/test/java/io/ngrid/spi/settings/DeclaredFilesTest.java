@@ -88,7 +88,13 @@ class DeclaredFilesTest {
     private Map<String, String> write(String label, String name, String capacity) throws IOException {
         Files.writeString(path(label), "name = " + name + "\ncapacity = " + capacity + "\n");
         Files.setLastModifiedTime(path(label), FileTime.fromMillis(1_000));
-        return Map.of("name", name, "capacity", capacity, "felix.fileinstall.filename", path(label).toUri().toString());
+        return Map.of(
+                "name",
+                name,
+                "capacity",
+                capacity,
+                "felix.fileinstall.filename",
+                path(label).toUri().toString());
     }
 
     private void deliver(String label, Map<String, String> configuration) {

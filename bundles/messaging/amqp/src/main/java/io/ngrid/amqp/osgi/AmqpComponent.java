@@ -141,7 +141,8 @@ public final class AmqpComponent implements ManagedService {
             var _ = AmqpFile.parse(content);
             return null;
         } catch (ConfigurationException e) {
-            String mistake = "etc/" + AmqpFile.NAME + ": " + SettingException.withoutSource(e) + ". " + TypingMistakes.TOLERATED + ".";
+            String mistake = "etc/" + AmqpFile.NAME + ": " + SettingException.withoutSource(e) + ". "
+                    + TypingMistakes.TOLERATED + ".";
             LOG.error("{}", mistake);
             return mistake;
         }

@@ -37,8 +37,7 @@ record AmqpFile(
     /** Throws {@link io.ngrid.api.ConfigurationException} for an unknown key or an invalid value. */
     static AmqpFile parse(Map<String, ?> properties) {
         ConfigFile file = new ConfigFile(properties);
-        String realm =
-                Objects.requireNonNullElse(file.read("realm", Value.text("a JAAS realm")), DEFAULT_REALM);
+        String realm = Objects.requireNonNullElse(file.read("realm", Value.text("a JAAS realm")), DEFAULT_REALM);
         // The container's own properties stay, because they identify the file.
         Map<String, String> settings = new HashMap<>();
         properties.forEach((key, value) -> settings.put(key, ConfigFile.text(value)));

@@ -206,7 +206,7 @@ class AmqpComponentTest {
 
     @Test
     void strictAccessIsIgnored() {
-        for (Map<String, String> file : 
+        for (Map<String, String> file :
                 List.of(Map.of("strict.access", "false"), Map.of("strict.access", "true"), Map.<String, String>of())) {
             configure(file);
             assertThatThrownBy(() -> logIn(Set.of("Admin"))).hasMessageContaining(NO_ROLE + " [Admin]");

@@ -107,8 +107,8 @@ public final class NodeRunner {
     private void tryStart(ConfigFile file) {
         ConfigurationException mistake = null;
         try {
-            NGridConfig config =
-                    TypingMistakes.tolerate(desiredProperties, values -> NodeConfigParser.parse(new ConfigFile(values)));
+            NGridConfig config = TypingMistakes.tolerate(
+                    desiredProperties, values -> NodeConfigParser.parse(new ConfigFile(values)));
             try {
                 var _ = NodeConfigParser.parse(file);
             } catch (SettingException e) {

@@ -32,7 +32,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Declares the schedules of the io.ngrid.schedule-*.cfg files on each node that the container runs. */
-@Component(immediate = true, service = {}, name = "io.ngrid.schedule", configurationPolicy = ConfigurationPolicy.IGNORE)
+@Component(
+        immediate = true,
+        service = {},
+        name = "io.ngrid.schedule",
+        configurationPolicy = ConfigurationPolicy.IGNORE)
 public final class ScheduleFiles extends DeclaredFiles<Definition> {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleFiles.class);
 
@@ -109,7 +113,8 @@ public final class ScheduleFiles extends DeclaredFiles<Definition> {
             for (String name : Set.copyOf(seenNames)) {
                 Declaration<Definition> files = declarations.get(name);
                 run(name, files == null ? null : wanted(files), host.scheduler());
-                if ((files == null || files.files().isEmpty()) && host.scheduler().withdrawLater(name)) {
+                if ((files == null || files.files().isEmpty())
+                        && host.scheduler().withdrawLater(name)) {
                     seenNames.remove(name);
                 }
             }
@@ -121,7 +126,8 @@ public final class ScheduleFiles extends DeclaredFiles<Definition> {
         boolean shared = files.status() == Status.SHARED;
         return files.first()
                 .filter(_ -> shared || files.status() == Status.SETTLED)
-                .map(first -> new Wanted(Objects.requireNonNull(first.content()), first.file().source(), shared))
+                .map(first -> new Wanted(
+                        Objects.requireNonNull(first.content()), first.file().source(), shared))
                 .orElse(null);
     }
 
@@ -136,7 +142,8 @@ public final class ScheduleFiles extends DeclaredFiles<Definition> {
         }
         try {
             if (file != null) {
-                running.put(name, new Running(file, scheduler.register(file.definition(), file.source(), file.shared())));
+                running.put(
+                        name, new Running(file, scheduler.register(file.definition(), file.source(), file.shared())));
             }
             refused.accept(id(name));
         } catch (ConfigurationException e) {

@@ -45,10 +45,7 @@ public final class ScheduleFile {
             ConfigKey.of("zone", Occurrences.ZONE, (ScheduleFile file, ZoneId zone) -> file.zone = zone)
                     .described(
                             "The time zone of `cron`. It is required, because the default zones of the nodes could differ."),
-            ConfigKey.of(
-                            "queue",
-                            Settings.name("queue"),
-                            (ScheduleFile file, String queue) -> file.targets.add(queue))
+            ConfigKey.of("queue", Settings.name("queue"), (ScheduleFile file, String queue) -> file.targets.add(queue))
                     .described("The queue that receives the element. Set either this key or `topic`."),
             ConfigKey.of(
                             "topic",
