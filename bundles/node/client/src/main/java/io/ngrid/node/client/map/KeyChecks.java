@@ -159,19 +159,15 @@ public final class KeyChecks {
             // The json codec refuses such a class itself.
             String ignored = keys.name().equals(KRYO) ? classes.cause(keys, key, encoded, level) : null;
             if (ignored != null) {
-                throw refusal(
-                        ignored,
-                        "Compare the whole value in equals, normalize it in the constructor, or declare the field"
-                                + " transient. Iterate over the map to copy existing entries into a new one");
+                throw refusal(ignored);
             }
             continueIfDue(keys);
             used = true;
             Problem found = problem;
             if (found != null) {
-                throw refusal(
-                        found.cause(),
-                        "Use the class that wrote the keys. To keep the change, iterate over the map with that class,"
-                                + " and copy the entries into a new map");
+                throw refusal(found.cause()
+                        + ". Use the class that wrote the keys. To keep the change, iterate over the map with that class,"
+                        + " and copy the entries into a new map");
             }
         }
 
@@ -191,9 +187,9 @@ public final class KeyChecks {
                     .clone();
         }
 
-        private CodecException refusal(String cause, String remedy) {
+        private CodecException refusal(String causeAndRemedy) {
             return new CodecException(
-                    "map " + map + " refuses a key that could miss its entry, because " + cause + ". " + remedy);
+                    "map " + map + " refuses a key that could miss its entry, because " + causeAndRemedy);
         }
 
         private void continueIfDue(Codec<?> keys) {

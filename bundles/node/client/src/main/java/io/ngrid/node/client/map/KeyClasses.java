@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the classes in the keys of one codec whose {@code equals} ignores something that is stored. It remembers classes only by name,
- * because their bundle may be stopped. Thread-safe.
+ * Finds the classes in the keys of one codec whose {@code equals} ignores something that is stored, or whose hash code is lost. It
+ * remembers classes only by name, because their bundle may be stopped. Thread-safe.
  */
 final class KeyClasses {
     /** One key is not enough, because a text without letters or a list of one element hides what is ignored. */
@@ -29,7 +29,7 @@ final class KeyClasses {
 
     private final Map<String, String> causes = new ConcurrentHashMap<>();
 
-    /** Returns why an equal key can have other bytes, or null. The text omits the key, which can be personal data. */
+    /** Returns why the key could miss its entry and the remedy, or null. The text omits the key, which can be personal data. */
     @Nullable
     String cause(Codec<?> keys, Object key, byte[] encoded, int level) {
         List<Object> parts = parts(key);
@@ -44,12 +44,9 @@ final class KeyClasses {
             if (samples.size() < KEYS_PER_CLASS
                     && !causes.containsKey(type)
                     && !samples.contains(Arrays.hashCode(encoded))) {
-                String ignored = findIgnored(keys, part, level);
-                if (ignored != null) {
-                    causes.put(
-                            type,
-                            "equals of class " + Printable.value(type) + " ignores " + Printable.value(ignored)
-                                    + ", which is stored");
+                String found = examine(keys, part, level);
+                if (found != null) {
+                    causes.put(type, found);
                 }
             }
             String cause = causes.get(type);
@@ -67,9 +64,25 @@ final class KeyClasses {
     }
 
     @SuppressWarnings("unchecked") // kryo encodes any registered class as a key
-    private static <K> @Nullable String findIgnored(Codec<K> keys, Object part, int level) {
+    private static <K> @Nullable String examine(Codec<K> keys, Object part, int level) {
+        String type = Printable.value(part.getClass().getName());
         try {
-            return new KeyVariants<>(keys, keys.encode((K) part, level), level).findIgnored();
+            byte[] bytes = keys.encode((K) part, level);
+            String ignored = new KeyVariants<>(keys, bytes, level).findIgnored();
+            if (ignored != null) {
+                return "equals of class " + type + " ignores " + Printable.value(ignored)
+                        + ", which is stored. Compare the whole value in equals, normalize it in the constructor, or"
+                        + " declare the field transient if it is filled on first use. Iterate over the map to copy"
+                        + " existing entries into a new one";
+            }
+            K copy = keys.decode(bytes.clone());
+            // If two copies differ too, the class has the hash code of Object.
+            return part.equals(copy)
+                            && part.hashCode() != copy.hashCode()
+                            && copy.hashCode() == keys.decode(bytes).hashCode()
+                    ? "a decoded key of class " + type + " has another hash code than the original. Compute the hash"
+                            + " code in hashCode, not in the constructor. The stored keys stay valid"
+                    : null;
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return null; // the application's serializer may store this part in another form
         }

@@ -1,10 +1,10 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.api.Codec;
-import java.lang.reflect.Constructor;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,13 +13,15 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an equal key with other bytes, by changing one field of a decoded key at a time. This finds an {@code equals} that ignores
- * a field, such as a cached hash code, or letter case, padding, a decimal's scale or the order of a list.
+ * Looks for an equal key with other bytes. It builds keys that differ in one field with a {@link KeyFactory}, which finds an {@code equals}
+ * that ignores a field, letter case, padding, a decimal's scale or the order of a list. It also finds a stored field that is a cache.
  */
 final class KeyVariants<K> {
     /** Bounds the work for a key with many parts. */
@@ -57,9 +59,55 @@ final class KeyVariants<K> {
     @Nullable
     String findIgnored() {
         try {
-            return searchParts(decodeStored(), decodeStored(), "", this::isSecondForm);
+            String cache = findCache();
+            return cache != null ? cache : searchParts(decodeStored(), decodeStored(), "", this::isSecondForm);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a field is no longer accessible", e);
+            throw new IllegalStateException("a key can no longer be built", e);
+        }
+    }
+
+    /** Empties each field of a copy, so that the result does not depend on whether the application's key has filled it. */
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable String findCache() throws ReflectiveOperationException {
+        K key = decodeStored();
+        if (key == decodeStored()) {
+            return null; // a constant must not be modified
+        }
+        KeyFactory factory = KeyFactory.of(key);
+        Object unused = factory == null ? null : factory.build(null, null);
+        for (Field field : storedFields(key.getClass())) {
+            Object empty = Array.get(Array.newInstance(field.getType(), 1), 0);
+            if (Modifier.isFinal(field.getModifiers())
+                    || (unused != null && !Objects.equals(empty, field.get(unused)))) {
+                continue; // no key has this field empty
+            }
+            K emptied = decodeStored();
+            field.set(emptied, empty);
+            K filled = decodeStored();
+            field.set(filled, empty);
+            fillCaches(filled, field);
+            if (!Objects.equals(empty, field.get(filled))
+                    && (attempt(this::isSecondForm, emptied) || attempt(this::isSecondForm, filled))) {
+                return "the field " + field.getName();
+            }
+        }
+        return null;
+    }
+
+    /** Calls the methods that fill a cache without other effects: {@code hashCode}, {@code toString} and the accessor of the field. */
+    private static void fillCaches(Object key, Field field) {
+        String name = field.getName().replaceAll("(?i)cached?|lazy|_", "");
+        for (Method method : field.getDeclaringClass().getDeclaredMethods()) {
+            if (method.getName().matches("hashCode|toString|(?i)(get|is)?" + Pattern.quote(name))
+                    && method.getParameterCount() == 0
+                    && method.getReturnType() != void.class
+                    && method.trySetAccessible()) {
+                try {
+                    method.invoke(key);
+                } catch (ReflectiveOperationException e) {
+                    // The method needs the value, so the field is not its cache.
+                }
+            }
         }
     }
 
@@ -95,10 +143,24 @@ final class KeyVariants<K> {
                                 return slot.ignores(part instanceof Set ? new LinkedHashSet<>(changed) : changed);
                             });
         }
+        KeyFactory factory = KeyFactory.of(part);
+        if (factory == null) {
+            return null;
+        }
+        Object rebuilt = factory.build(null, null);
         for (Field field : storedFields(part.getClass())) {
+            // For example, the time of creation. It comes first, because every variant would differ in it too.
+            if (!Objects.deepEquals(field.get(part), field.get(rebuilt)) && attempt(slot, rebuilt)) {
+                return "the field " + path + field.getName();
+            }
+        }
+        for (Field field : storedFields(part.getClass())) {
+            if (!factory.takes(field)) {
+                continue;
+            }
             String name = path + field.getName();
             Object value = field.get(part);
-            Slot inner = replacement -> ignores(slot, part, field, replacement);
+            Slot inner = replacement -> slot.ignores(factory.build(field, replacement));
             for (Change change : changes(value, field.getType())) {
                 if (attempts++ < MAX_ATTEMPTS && attempt(inner, change.value())) {
                     return change.aspect() + "the field " + name;
@@ -120,36 +182,6 @@ final class KeyVariants<K> {
         }
     }
 
-    private static boolean ignores(Slot slot, Object owner, Field field, @Nullable Object replacement)
-            throws ReflectiveOperationException {
-        if (owner instanceof Record) {
-            return slot.ignores(withComponent(owner, field.getName(), replacement));
-        }
-        Object original = field.get(owner);
-        field.set(owner, replacement);
-        try {
-            return slot.ignores(owner);
-        } finally {
-            field.set(owner, original);
-        }
-    }
-
-    private static Object withComponent(Object record, String name, @Nullable Object replacement)
-            throws ReflectiveOperationException {
-        RecordComponent[] components = record.getClass().getRecordComponents();
-        Class<?>[] types = new Class<?>[components.length];
-        @Nullable Object[] values = new Object[components.length];
-        for (int i = 0; i < components.length; i++) {
-            Field field = record.getClass().getDeclaredField(components[i].getName());
-            field.setAccessible(true);
-            types[i] = field.getType();
-            values[i] = field.getName().equals(name) ? replacement : field.get(record);
-        }
-        Constructor<?> constructor = record.getClass().getDeclaredConstructor(types);
-        constructor.setAccessible(true);
-        return constructor.newInstance(values);
-    }
-
     /** Omits the fields of the JDK's classes, even if the JVM's options make them accessible. */
     static List<Field> storedFields(Class<?> type) {
         return type.getName().startsWith("java.") ? List.of() : STORED_FIELDS.get(type);
@@ -166,7 +198,6 @@ final class KeyVariants<K> {
 
     private static List<Change> changes(@Nullable Object value, Class<?> type) {
         if (value == null) {
-            // The field may be a cache that has not been filled yet.
             return Stream.<Object>of("x", 1, 1L, true)
                     .filter(type::isInstance)
                     .map(sample -> new Change("", sample))

@@ -12,8 +12,10 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.spi.finding.NodeCondition;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,6 +91,135 @@ class KeyChecksTest {
         @Override
         public int hashCode() {
             return code().hashCode();
+        }
+    }
+
+    static final class EagerHash {
+        private final String code;
+        private final int hash;
+
+        EagerHash(String code) {
+            this.code = code;
+            hash = code.hashCode();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof EagerHash that && code.equals(that.code);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    static final class LostHash {
+        private final String code;
+        private final transient int hash;
+
+        LostHash(String code) {
+            this.code = code;
+            hash = code.hashCode();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof LostHash that && code.equals(that.code);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    static final class Rounded {
+        private BigDecimal amount = BigDecimal.ZERO;
+
+        Rounded(BigDecimal amount) {
+            setAmount(amount);
+        }
+
+        void setAmount(BigDecimal amount) {
+            this.amount = amount.setScale(2, RoundingMode.HALF_UP);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Rounded that && amount.compareTo(that.amount) == 0;
+        }
+
+        @Override
+        public int hashCode() {
+            return amount.hashCode();
+        }
+    }
+
+    static final class Caseless {
+        private final int tenant;
+        private final String code;
+
+        Caseless(String code, int tenant) {
+            this.code = code;
+            this.tenant = tenant;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Caseless that && tenant == that.tenant && code.equalsIgnoreCase(that.code);
+        }
+
+        @Override
+        public int hashCode() {
+            return tenant;
+        }
+    }
+
+    static final class Labelled {
+        private String label = "";
+
+        void setLabel(String label) {
+            this.label = label;
+        }
+
+        @Override
+        public String toString() {
+            return label;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Labelled that && that.hashCode() == 1;
+        }
+
+        @Override
+        public int hashCode() {
+            return 1;
+        }
+    }
+
+    static final class CachedParts {
+        private final String code;
+        private List<String> parts;
+
+        CachedParts(String code) {
+            this.code = code;
+        }
+
+        List<String> parts() {
+            parts = Objects.requireNonNullElse(parts, List.of(code));
+            return parts;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof CachedParts that && code.equals(that.code);
+        }
+
+        @Override
+        public int hashCode() {
+            return code.hashCode();
         }
     }
 
@@ -194,7 +325,16 @@ class KeyChecksTest {
     }
 
     static Stream<Arguments> partialEquals() {
+        CachedHash hashed = new CachedHash("tea");
+        CachedParts split = new CachedParts("tea");
+        assertThat(hashed.hashCode()).isEqualTo(split.parts().getFirst().hashCode());
         return Stream.of(
+                Arguments.of(hashed, "ignores the field hash,"),
+                Arguments.of(split, "ignores the field parts,"),
+                Arguments.of(new CachedParts("tea"), "ignores the field parts,"),
+                Arguments.of(new Caseless("tea", 1), "the letter case of the field code,"),
+                Arguments.of(new Labelled(), "ignores the field label,"),
+                Arguments.of(new LostHash("tea"), "another hash code"),
                 Arguments.of(new CachedHash("tea"), "ignores the field hash,"),
                 Arguments.of(new Customer(7, "Shop"), "ignores the field name,"),
                 Arguments.of(new Customer(7, null), "ignores the field name,"),
@@ -212,8 +352,18 @@ class KeyChecksTest {
     @ParameterizedTest
     @MethodSource("partialEquals")
     void refusesAnEqualsThatIgnoresAStoredPartBeforeItIsWritten(Object key, String cause) {
-        DistributedMap<Object, String> map =
-                map(CachedHash.class, Customer.class, Mail.class, Price.class, Outer.class, Order.class, Wide.class);
+        DistributedMap<Object, String> map = map(
+                CachedHash.class,
+                Customer.class,
+                Mail.class,
+                Price.class,
+                Outer.class,
+                Order.class,
+                Wide.class,
+                CachedParts.class,
+                Caseless.class,
+                Labelled.class,
+                LostHash.class);
 
         assertRefused(map, key, "map m", cause);
 
@@ -251,6 +401,16 @@ class KeyChecksTest {
                 .as("an added field, and classes that the codec lacks")
                 .isEqualTo("value");
         assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void acceptsFieldsThatTheClassDerivesOrNormalizes() {
+        DistributedMap<Object, String> map = map(EagerHash.class, Rounded.class, Outer.class);
+        List<Object> keys = List.of(
+                new EagerHash("tea"), new EagerHash(""), new Rounded(BigDecimal.TEN), new Outer(new EagerHash("a")));
+        keys.forEach(key -> map.put(key, "value"));
+
+        assertThat(keys).allMatch(map::containsKey).allMatch(new HashMap<>(map)::containsKey);
     }
 
     @Test
