@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -65,6 +66,11 @@ final class ClassState {
         boolean holdsProcessLocal(Object owner) {
             Object value = get(owner);
             return value != null && (value.getClass() == Object.class || JdkValues.isProcessLocal(field.getType()));
+        }
+
+        boolean isUnset(Object owner) {
+            Object value = get(owner);
+            return value == null || value.equals(Array.get(Array.newInstance(field.getType(), 1), 0));
         }
 
         @Nullable

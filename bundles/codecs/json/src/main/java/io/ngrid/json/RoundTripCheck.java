@@ -5,7 +5,6 @@ import io.ngrid.api.CodecException;
 import io.ngrid.json.ClassState.Role;
 import io.ngrid.json.ClassState.Slot;
 import java.io.IOException;
-import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -148,7 +147,7 @@ final class RoundTripCheck {
         for (Slot slot : unwritten) {
             // Without a copy, it is unknown whether a getter with another name writes the field.
             boolean kept = copy == null
-                    ? !state.otherGetters.isEmpty() || slot.holdsProcessLocal(object) || isUnset(slot, object)
+                    ? !state.otherGetters.isEmpty() || slot.holdsProcessLocal(object) || slot.isUnset(object)
                     : new StateComparison(this::state, false).isRestored(slot, object, copy)
                             || isReturnedByAGetter(slot, object, state);
             if (!kept) {
@@ -170,12 +169,6 @@ final class RoundTripCheck {
     private static boolean isReturnedByAGetter(Slot slot, Object owner, ClassState state) {
         return state.otherGetters.values().stream()
                 .anyMatch(getter -> Objects.deepEquals(getter.getValue(owner), slot.get(owner)));
-    }
-
-    private static boolean isUnset(Slot slot, Object owner) {
-        Object value = slot.get(owner);
-        return value == null
-                || value.equals(Array.get(Array.newInstance(slot.field().getType(), 1), 0));
     }
 
     private @Nullable Difference pairwise(Collection<?> objects, Collection<?> json, @Nullable Collection<?> names) {

@@ -321,13 +321,17 @@ final class StateComparison {
                     return Difference.ofNullWrapper(getter.getRawType())
                             .at(slot.field().getName());
                 }
-                if (difference != null && !isDefaultedByGetter(slot, a, b, state)) {
+                if (difference != null
+                        && !isDefaultedByGetter(slot, a, b, state)
+                        && !(unstored && isCache(slot, a, b))) {
                     return difference.at(slot.field().getName());
                 }
             } else if ((!excluded || (keys && !unstored)) && !exactly(slot.get(a), slot.get(b))) {
                 lost.add(excluded ? slot.excluded() : slot);
             }
         }
+        // After the loop, because filling one cache can fill others.
+        lost.removeIf(slot -> slot.role() != Role.EXCLUDED && isCache(slot, a, b));
         Difference difference = lost.isEmpty() ? null : lostFields(a, b, state, lost, ignored);
         return difference == null && state.opaque ? unreadableFields(a, b, state, ignored) : difference;
     }
@@ -352,7 +356,19 @@ final class StateComparison {
 
     /** Whether the copy has the state of a field that Jackson does not find, for example from its constructor. */
     boolean isRestored(Slot slot, Object a, Object b) {
-        return exactly(slot.get(a), slot.get(b)) || isRecreated(slot, a, b);
+        return exactly(slot.get(a), slot.get(b)) || isRecreated(slot, a, b) || isCache(slot, a, b);
+    }
+
+    /** Whether both objects have the same value once they have filled their caches, so that the field holds nothing to store. */
+    private boolean isCache(Slot slot, Object a, Object b) {
+        if (Modifier.isFinal(slot.field().getModifiers())) {
+            return false;
+        }
+        if (slot.isUnset(a)) {
+            LazyFields.fill(a, slot.field());
+        }
+        LazyFields.fill(b, slot.field());
+        return exactly(slot.get(a), slot.get(b));
     }
 
     /** A lock or a similar object holds nothing to store, so the copy only needs one of its own. */

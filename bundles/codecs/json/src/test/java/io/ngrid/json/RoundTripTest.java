@@ -388,6 +388,49 @@ class RoundTripTest {
         }
     }
 
+    static class Caching {
+        public String text = "tea";
+        private int hash;
+        private String cachedUpper;
+        private boolean paid;
+
+        String upper() {
+            if (cachedUpper == null) {
+                cachedUpper = text.toUpperCase(Locale.ROOT);
+            }
+            return cachedUpper;
+        }
+
+        boolean pay() {
+            paid = true;
+            return paid;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Caching caching && text.equals(caching.text);
+        }
+
+        @Override
+        public int hashCode() {
+            hash = hash == 0 ? text.hashCode() : hash;
+            return hash;
+        }
+    }
+
+    @Test
+    void aFilledCacheIsNotALostField() {
+        for (Codec<? super Caching> codec : List.<Codec<? super Caching>>of(
+                JsonCodecs.of(Caching.class), JsonCodecs.of(Caching.class).forKeys(), JsonCodecs.of(Object.class))) {
+            Caching used = new Caching();
+            assertThat(used.hashCode()).isNotZero();
+            assertThat(used.upper()).isEqualTo("TEA");
+            assertThat(codec.encode(used)).isEqualTo(codec.encode(new Caching()));
+            assertThat(used.pay()).isTrue();
+            assertThatThrownBy(() -> codec.encode(used)).hasMessageContaining("/paid");
+        }
+    }
+
     static class Compared {
         public int id;
         private int revision;
