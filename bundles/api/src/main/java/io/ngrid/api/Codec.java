@@ -116,4 +116,18 @@ public interface Codec<T> {
      * @throws CodecException if the bytes cannot be decoded
      */
     T decode(byte[] bytes);
+
+    /**
+     * Decodes a value that a map is about to replace, as in {@code compute}, {@code merge} and {@code replaceAll}. The {@code json} and
+     * {@code kryo} codecs remember the stored fields that the classes lack, and add them to the replacement, so that an older class does
+     * not erase the fields of a newer one. A codec that wraps one of them should delegate this method.
+     *
+     * @param bytes as for {@link #decode}
+     * @return by default, an update that calls {@link #decode} and {@link #encode(Object, int)}
+     * @throws CodecException if the bytes cannot be decoded
+     * @since 1.13
+     */
+    default ValueUpdate<T> decodeForUpdate(byte[] bytes) {
+        return ValueUpdate.of(decode(bytes), this::encode);
+    }
 }

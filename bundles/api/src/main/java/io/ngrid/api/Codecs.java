@@ -75,8 +75,9 @@ public final class Codecs {
      * class are not stored. Cyclic references and nesting deeper than 500 objects are rejected. An object that is
      * referenced twice is decoded as two objects.
      *
-     * <p><b>Class evolution.</b> Fields of any type may be added and removed. A renamed field counts as removed and added.
-     * A primitive field may be widened; decoding fails if a field cannot hold its stored value.
+     * <p><b>Class evolution.</b> Fields of any type may be added and removed. A primitive field may be widened;
+     * decoding fails if a field cannot hold its stored value. A renamed field needs {@link StoredAs}. Decoding also fails if a stored
+     * field that the class lacks fits a field that the stored object lacks, unless {@link RemovedFields} names it.
      * A field that is missing from the stored data keeps the value assigned by the no-argument constructor, which may
      * be private. A missing record component is {@code null} or 0. A stored field that the class no longer declares is
      * skipped. The classes of map keys have stricter rules, which follow below.
@@ -93,9 +94,9 @@ public final class Codecs {
      * declared as {@code List}, {@code Set} or {@code Map}. Fields may be added to a key class: a key whose new fields
      * are {@code null}, 0 or {@code false} matches the existing entry.
      *
-     * <p>An equal key would miss its entry if a field of its class has been removed, renamed or moved to or from a
-     * superclass, or if a superclass with fields has been renamed. It also would if it differs in a stored field that
-     * {@code equals} ignores, so declare a cached hash code {@code transient}. In these cases, a map refuses calls with a
+     * <p>An equal key would miss its entry if a field of its class has been removed, renamed without {@link StoredAs}, or
+     * moved to or from a superclass, or if a superclass with fields has been renamed. It also would if it differs in a stored field that
+     * {@code equals} ignores, so declare a lazily cached hash code {@code transient}. In these cases, a map refuses calls with a
      * key with a {@link CodecException}. Its entries can still be read, changed and removed by iterating.
      *
      * @param loader the application's class loader; the codec uses no other, including the thread context class loader

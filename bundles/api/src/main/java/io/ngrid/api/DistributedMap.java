@@ -29,6 +29,9 @@ import org.osgi.annotation.versioning.ProviderType;
  * function more than once for a key. {@code putAll} encodes all entries first and then writes them in batches of one
  * MiB; each batch is atomic.
  *
+ * <p>With {@code json} and {@code kryo}, the result of a function keeps the stored fields that its class lacks; see
+ * {@link Codec#decodeForUpdate}. A call that takes a value, such as {@code put} or {@code replace}, stores only that value.
+ *
  * <p><b>Expiry.</b> In a map with a time to live, a write that specifies no expiry starts that time again. In any other
  * map, a plain put makes the entry permanent. The {@code replace} and {@code compute} methods and {@code merge} keep the
  * expiry of an existing entry there, once the cluster has feature level 15.

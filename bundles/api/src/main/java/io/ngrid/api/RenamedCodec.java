@@ -43,4 +43,9 @@ record RenamedCodec<T>(Codec<T> codec, List<String> names) implements Codec<T> {
     public T decode(byte[] bytes) {
         return codec.decode(bytes);
     }
+
+    @Override
+    public ValueUpdate<T> decodeForUpdate(byte[] bytes) {
+        return codec.decodeForUpdate(bytes);
+    }
 }

@@ -36,6 +36,7 @@
  *       {@link io.ngrid.api.SingletonRegistration}, {@link io.ngrid.api.Schedule},
  *       {@link io.ngrid.api.ScheduleRegistration}.
  *   <li><b>Serialize:</b> {@link io.ngrid.api.Codecs}, {@link io.ngrid.api.Codec}, {@link io.ngrid.api.CodecFactory},
+ *       {@link io.ngrid.api.ValueUpdate}, {@link io.ngrid.api.StoredAs}, {@link io.ngrid.api.RemovedFields},
  *       {@link io.ngrid.api.AmqpMessage}.
  *   <li><b>Handle failures:</b> {@link io.ngrid.api.NGridException} and its subclasses. After a
  *       {@link io.ngrid.api.NotExecutedException}, a call has not taken effect. After an

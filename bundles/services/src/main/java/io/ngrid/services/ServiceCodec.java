@@ -3,10 +3,12 @@ package io.ngrid.services;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.ValueUpdate;
 import io.ngrid.api.consumer.CodecUnavailableException;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +132,23 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
 
     @Override
     public Object decode(byte[] bytes) {
+        return read(bytes, used -> used.codec().decode(bytes));
+    }
+
+    /** If the service is replaced while the application's function runs, its successor reads the stored bytes again. */
+    @Override
+    public ValueUpdate<Object> decodeForUpdate(byte[] bytes) {
+        return read(bytes, used -> {
+            ValueUpdate<Object> update = used.codec().decodeForUpdate(bytes);
+            return ValueUpdate.of(update.value(), (replacement, level) -> {
+                Bound now = current();
+                return (now.provider() == used.provider() ? update : now.codec().decodeForUpdate(bytes))
+                        .encode(replacement, level);
+            });
+        });
+    }
+
+    private <R> R read(byte[] bytes, Function<Bound, R> decoder) {
         Bound used;
         try {
             used = current();
@@ -137,7 +156,7 @@ final class ServiceCodec implements Codec<Object>, CodecRegistry.User {
             throw unavailable(String.valueOf(e.getMessage()), bytes);
         }
         try {
-            return used.codec().decode(bytes);
+            return decoder.apply(used);
         } catch (Throwable e) {
             if (registry.selected(name) != used.provider()) { // it may have failed because its bundle is stopping
                 throw unavailable("the service of codec " + name + " was unregistered while it was decoding", bytes);

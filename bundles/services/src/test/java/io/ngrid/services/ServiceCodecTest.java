@@ -19,6 +19,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.ValueUpdate;
 import io.ngrid.testkit.Timeouts;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -74,6 +75,12 @@ class ServiceCodecTest {
             onDecode.run();
             return prefix + Codecs.string().decode(bytes);
         }
+
+        @Override
+        public ValueUpdate<String> decodeForUpdate(byte[] bytes) {
+            String stored = decode(bytes);
+            return ValueUpdate.of(stored, (text, _) -> encode(text + " after " + stored));
+        }
     }
 
     @BeforeEach
@@ -121,6 +128,19 @@ class ServiceCodecTest {
                         || Stream.of(thread.getStackTrace())
                                 .anyMatch(frame -> frame.getMethodName().equals(method)));
         return task;
+    }
+
+    @Test
+    void anUpdateReachesTheServiceAndItsSuccessor() {
+        register(1, new Text("old "));
+        ValueUpdate<Object> update = ServiceCodec.of(codecs, "text", List.of(), List.of(), false)
+                .decodeForUpdate(Codecs.string().encode("a"));
+        assertThat(update.encode("b", 1)).asString().isEqualTo("b after old a");
+
+        codecs.remove(1);
+        register(2, new Text("new "));
+
+        assertThat(update.encode("b", 1)).asString().isEqualTo("b after new a");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class AddedComponents {
                 : null;
     }
 
-    private static boolean isAdded(StoredField field) {
+    static boolean isAdded(StoredField field) {
         return CHOSEN.contains(key(field)) || REPORTED.contains(key(field));
     }
 

@@ -7,6 +7,7 @@ import com.esotericsoftware.kryo.util.Pool;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.ValueUpdate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -127,9 +128,24 @@ public final class KryoCodec<T> implements Codec<T> {
             }
             return bytes;
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            throw new CodecException(
-                    "an object of " + object.getClass().getName() + " cannot be encoded: " + explain(e), e);
+            throw cannotEncode(object, e);
         }
+    }
+
+    /** The ordinary encoding comes first, because it runs the checks. The level 0 format cannot hold the stored fields. */
+    private byte[] encodeReplacement(T object, int level, UnknownFields unknown, @Nullable Object before) {
+        byte[] bytes = encode(object, level);
+        try {
+            unknown.replace(before, object);
+            return level > 0 ? write(level1, object, null, unknown) : bytes;
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            throw cannotEncode(object, e);
+        }
+    }
+
+    private static CodecException cannotEncode(Object object, Throwable cause) {
+        return new CodecException(
+                "an object of " + object.getClass().getName() + " cannot be encoded: " + explain(cause), cause);
     }
 
     /** Checks the innermost objects first, so that a rejection names the responsible class. */
@@ -199,12 +215,19 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     private static byte[] write(Pool<Kryo> pool, Object object, @Nullable List<Object> withHooks) {
+        return write(pool, object, withHooks, null);
+    }
+
+    private static byte[] write(
+            Pool<Kryo> pool, Object object, @Nullable List<Object> withHooks, @Nullable UnknownFields unknown) {
         Kryo kryo = pool.obtain();
         Output output = new Output(BUFFER_BYTES, MAX_BYTES);
         if (kryo instanceof Level1Kryo level1) {
             output.writeByte(LEVEL_1);
             level1.collectInto(withHooks);
+            level1.unknownFields = unknown;
             level1.writeClassAndObject(output, object);
+            level1.unknownFields = null;
             level1.collectInto(null);
             level1.forgetLayoutsSince(0);
         } else {
@@ -215,35 +238,63 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the caller knows what it stored
     public T decode(byte[] bytes) {
+        return decode(bytes, null).object();
+    }
+
+    /** Recording the objects takes time, so it is a second pass for the values that need it. */
+    @Override
+    public ValueUpdate<T> decodeForUpdate(byte[] bytes) {
+        Decoded<T> decoded = decode(bytes, null);
+        if (!decoded.skippedField() || keys) {
+            return ValueUpdate.of(decoded.object(), this::encode);
+        }
+        UnknownFields unknown = new UnknownFields();
+        T value = decode(bytes, unknown).object();
+        Object before = unknown.snapshot(value);
+        return ValueUpdate.of(value, (replacement, level) -> encodeReplacement(replacement, level, unknown, before));
+    }
+
+    private record Decoded<T>(T object, boolean skippedField) {}
+
+    private Decoded<T> decode(byte[] bytes, @Nullable UnknownFields unknown) {
         BoundedInput input = new BoundedInput(bytes);
-        Object object;
+        Decoded<T> decoded;
         try {
-            object = read(input);
+            decoded = read(input, unknown);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw new CodecException(bytes.length + " bytes cannot be decoded: " + explain(e), e);
         }
-        if (object == null || input.remaining() != 0) {
+        if (decoded.object() == null || input.remaining() != 0) {
             throw new CodecException(bytes.length + " bytes cannot be decoded: the object ends at byte "
                     + input.position() + ", or is null");
         }
-        return (T) object;
+        return decoded;
     }
 
     private Object read(BoundedInput input) {
+        return read(input, null).object();
+    }
+
+    @SuppressWarnings("unchecked") // the caller knows what it stored, and Kryo's context is a raw map
+    private Decoded<T> read(BoundedInput input, @Nullable UnknownFields unknown) {
         boolean isLevel0 = input.remaining() == 0 || input.getBuffer()[0] != LEVEL_1;
         Pool<Kryo> pool = isLevel0 ? level0 : level1;
         Kryo kryo = pool.obtain();
-        if (!isLevel0) {
-            input.setPosition(1);
-        }
-        Object object = kryo.readClassAndObject(input);
+        Decoded<T> decoded;
         if (kryo instanceof Level1Kryo level1) {
+            input.setPosition(1);
+            level1.unknownFields = unknown;
+            level1.skippedField = false;
+            decoded = new Decoded<>((T) level1.readClassAndObject(input), level1.skippedField);
+            level1.unknownFields = null;
             level1.forgetLayoutsSince(0);
+        } else {
+            kryo.getContext().put(Level0FieldSerializer.READS_KEY, keys);
+            decoded = new Decoded<>((T) kryo.readClassAndObject(input), false);
         }
         pool.free(kryo);
-        return object;
+        return decoded;
     }
 
     private static String explain(Throwable e) {

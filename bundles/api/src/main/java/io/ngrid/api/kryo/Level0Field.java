@@ -55,6 +55,10 @@ final class Level0Field {
         return field.name();
     }
 
+    Field field() {
+        return field.field();
+    }
+
     void clear(Object object) {
         if (!field.type().isPrimitive()) {
             field.set(object, null);

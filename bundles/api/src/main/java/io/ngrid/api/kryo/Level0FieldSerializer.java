@@ -6,9 +6,11 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.Generics;
 import com.esotericsoftware.kryo.util.Generics.GenericsHierarchy;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,10 @@ final class Level0FieldSerializer extends Serializer<Object> {
      */
     private static final int BINARY_SEARCH_THRESHOLD = 32;
 
+    /** Is true in Kryo's context while a key is read. The checks of keys report a renamed field, and need to decode the key for that. */
+    static final String READS_KEY = "reads key";
+
+    private final RenamedFields renamed;
     private final GenericsHierarchy hierarchy;
     private final List<Level0Field> fields;
     private final List<String> names;
@@ -33,12 +39,15 @@ final class Level0FieldSerializer extends Serializer<Object> {
     /**
      * The fields present in the encoded bytes.
      *
+     * @param names the stored names
+     * @param missing the fields of this class that are not stored
      * @param targets for each stored field, its index in this version of the class; negative if it was removed
      * @param cleared the fields to reset first, so that a stored null overrides the value set by the constructor
      */
-    private record Layout(List<Integer> targets, List<Level0Field> cleared) {}
+    private record Layout(List<String> names, List<Field> missing, List<Integer> targets, List<Level0Field> cleared) {}
 
     Level0FieldSerializer(Kryo kryo, Class<?> type) {
+        renamed = new RenamedFields(type);
         hierarchy = kryo.getGenerics().buildHierarchy(type);
         fields = Level0Field.of(kryo, type);
         names = fields.stream().map(Level0Field::name).toList();
@@ -67,9 +76,16 @@ final class Level0FieldSerializer extends Serializer<Object> {
         for (Level0Field field : layout.cleared()) {
             field.clear(object);
         }
-        for (int target : layout.targets()) {
+        for (int i = 0; i < layout.targets().size(); i++) {
+            int target = layout.targets().get(i);
             if (target < 0) {
-                kryo.readClassAndObject(input);
+                Object skipped = kryo.readClassAndObject(input);
+                String name = layout.names().get(i);
+                if (skipped != null
+                        && !renamed.isDeclared(name)
+                        && !Boolean.TRUE.equals(kryo.getContext().get(READS_KEY))) {
+                    renamed.requireNoRename(name, skipped.getClass(), layout.missing());
+                }
             } else {
                 fields.get(target).read(kryo, input, object);
             }
@@ -83,17 +99,37 @@ final class Level0FieldSerializer extends Serializer<Object> {
         int count = input.readVarInt(true);
         List<Integer> targets = new ArrayList<>();
         List<Level0Field> cleared = new ArrayList<>();
+        List<String> stored = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            String name = String.valueOf(input.readString());
+            stored.add(String.valueOf(input.readString()));
+        }
+        for (String storedName : stored) {
+            String name = currentName(storedName, stored);
             int first = names.indexOf(name);
             targets.add(count < BINARY_SEARCH_THRESHOLD ? first : Collections.binarySearch(names, name));
             if (first >= 0) {
                 cleared.add(fields.get(first));
             }
         }
-        Layout layout = new Layout(targets, cleared);
+        List<Field> missing = IntStream.range(0, fields.size())
+                .filter(i -> !cleared.contains(fields.get(i)))
+                .mapToObj(i -> fields.get(i).field())
+                .toList();
+        Layout layout = new Layout(stored, missing, targets, cleared);
         kryo.getGraphContext().put(this, layout);
         return layout;
+    }
+
+    /** This format writes a renamed field under its own name, and only reads the former ones. */
+    private String currentName(String name, List<String> stored) {
+        return !renamed.isDeclared(name) || names.contains(name)
+                ? name
+                : fields.stream()
+                        .filter(field -> !stored.contains(field.name())
+                                && RenamedFields.namesOf(field.field()).contains(name))
+                        .map(Level0Field::name)
+                        .findFirst()
+                        .orElse(name);
     }
 
     /** Type arguments affect the bytes: a collection omits its element class if they determine it. */

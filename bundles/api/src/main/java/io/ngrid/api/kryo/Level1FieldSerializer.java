@@ -6,12 +6,17 @@ import com.esotericsoftware.kryo.Registration;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +36,8 @@ final class Level1FieldSerializer extends Serializer<Object> {
     private static final int STRING = 3;
     private static final int LONG = 9;
 
+    private final Class<?> type;
+    private final RenamedFields renamed;
     private final Instantiator instantiator;
     private final StoredField[] fields;
     private final Layout fullLayout;
@@ -43,14 +50,17 @@ final class Level1FieldSerializer extends Serializer<Object> {
     /**
      * The fields present in the encoded bytes.
      *
+     * @param names the stored names
      * @param targets for each stored field, the index of the matching field of this class, or -1
      * @param plain the positions of the stored fields that have the form {@link AddedComponents.Form#PLAIN}
      * @param sparse whether absent fields are null or 0
      * @param bytes the encoded layout
      */
-    private record Layout(int[] targets, BitSet plain, boolean sparse, byte[] bytes) {}
+    private record Layout(List<String> names, int[] targets, BitSet plain, boolean sparse, byte[] bytes) {}
 
     Level1FieldSerializer(Class<?> type) {
+        this.type = type;
+        renamed = new RenamedFields(type);
         fields = StoredField.of(type).toArray(StoredField[]::new);
         instantiator = Instantiator.of(type, List.of(fields));
         hooks = SerializationHooks.of(type);
@@ -59,22 +69,38 @@ final class Level1FieldSerializer extends Serializer<Object> {
     }
 
     private Layout layout(Function<StoredField, AddedComponents.Form> forms, boolean sparse) {
-        int[] targets = new int[fields.length];
-        BitSet plain = new BitSet();
-        int count = 0;
+        return layout(forms, sparse, List.of());
+    }
+
+    /** Sorts the unknown fields in among the others, which is where the class that has them writes them. */
+    private Layout layout(
+            Function<StoredField, AddedComponents.Form> forms, boolean sparse, List<UnknownFields.Skipped> unknown) {
+        Map<String, Integer> indexes = new TreeMap<>();
+        unknown.forEach(field -> indexes.put(field.name(), -1));
         for (int i = 0; i < fields.length; i++) {
-            AddedComponents.Form form = forms.apply(fields[i]);
+            indexes.put(fields[i].name(), i);
+        }
+        List<String> names = new ArrayList<>();
+        int[] targets = new int[indexes.size()];
+        BitSet plain = new BitSet();
+        indexes.forEach((name, index) -> {
+            AddedComponents.Form form = index < 0 ? AddedComponents.Form.ORDINARY : forms.apply(fields[index]);
             if (form != AddedComponents.Form.OMITTED) {
-                plain.set(count, form == AddedComponents.Form.PLAIN);
-                targets[count++] = i;
+                plain.set(names.size(), form == AddedComponents.Form.PLAIN);
+                targets[names.size()] = index;
+                names.add(form == AddedComponents.Form.PLAIN ? name + AddedComponents.PLAIN_SUFFIX : name);
             }
+        });
+        Output header = new Output(64, -1);
+        header.writeVarInt(2 * names.size() + (sparse ? 2 : 1), true);
+        names.forEach(header::writeString);
+        return new Layout(names, Arrays.copyOf(targets, names.size()), plain, sparse, header.toBytes());
+    }
+
+    void addDeclaredNames(Map<Class<?>, List<String>> names) {
+        if (declaredLayout != null) {
+            names.put(type, declaredLayout.names());
         }
-        Output names = new Output(64, -1);
-        names.writeVarInt(2 * count + (sparse ? 2 : 1), true);
-        for (int i = 0; i < count; i++) {
-            names.writeString(fields[targets[i]].name() + (plain.get(i) ? AddedComponents.PLAIN_SUFFIX : ""));
-        }
-        return new Layout(Arrays.copyOf(targets, count), plain, sparse, names.toBytes());
     }
 
     void forgetLayout() {
@@ -87,8 +113,12 @@ final class Level1FieldSerializer extends Serializer<Object> {
         if (hooks != null) {
             level1.wroteWithHooks(object); // before any rejection: the level 0 format may accept the object
         }
+        UnknownFields unknown = level1.unknownFields;
+        UnknownFields.Original original = unknown == null ? null : unknown.take(object);
         instantiator.write(level1, output, object);
-        if (added != null) {
+        if (unknown != null && original != null) {
+            writeReplacement(level1, output, object, unknown, original);
+        } else if (added != null) {
             writeWithAdded(level1, output, object, added);
         } else if (level1.forKeys()) {
             writeSparse(level1, output, object);
@@ -124,6 +154,25 @@ final class Level1FieldSerializer extends Serializer<Object> {
             StoredField field = fields[layout.targets()[i]];
             Object value = field.get(object);
             writeField(kryo, output, field, layout.plain().get(i) ? AddedComponents.toPlain(value) : value);
+        }
+    }
+
+    private void writeReplacement(
+            Level1Kryo kryo, Output output, Object object, UnknownFields unknown, UnknownFields.Original original) {
+        Layout layout = layout(
+                field -> added == null ? AddedComponents.Form.ORDINARY : added.form(kryo, object, field),
+                false,
+                original.skipped());
+        writeLayout(kryo, output, layout);
+        for (int i = 0; i < layout.targets().length; i++) {
+            if (layout.targets()[i] < 0) {
+                original.skipped(layout.names().get(i)).write(kryo, output);
+            } else {
+                StoredField field = fields[layout.targets()[i]];
+                Object value = field.get(object);
+                unknown.replace(original.values().get(field.name()), value);
+                writeField(kryo, output, field, layout.plain().get(i) ? AddedComponents.toPlain(value) : value);
+            }
         }
     }
 
@@ -239,6 +288,9 @@ final class Level1FieldSerializer extends Serializer<Object> {
         BoundedInput bytes = (BoundedInput) input;
         Object partial = instantiator.begin(level1, bytes);
         Layout layout = readLayout(level1, bytes);
+        UnknownFields unknown = level1.unknownFields;
+        UnknownFields.Original original =
+                unknown == null ? null : new UnknownFields.Original(this.type, new HashMap<>(), new ArrayList<>());
         if (layout.sparse()) {
             for (int i = 0; i < fields.length; i++) {
                 instantiator.set(partial, i, fields[i].zero());
@@ -249,7 +301,7 @@ final class Level1FieldSerializer extends Serializer<Object> {
             int length = bytes.readCount();
             int end = bytes.position() + length;
             if (target < 0) {
-                bytes.setPosition(end);
+                skip(level1, bytes, layout, layout.names().get(i), end, original);
                 continue;
             }
             Object value = length == 0 ? null : readValue(level1, bytes);
@@ -261,9 +313,57 @@ final class Level1FieldSerializer extends Serializer<Object> {
                 value = AddedComponents.fromPlain(fields[target].field().getGenericType(), value);
             }
             instantiator.set(partial, target, value);
+            if (unknown != null && original != null) {
+                original.values().put(fields[target].name(), unknown.snapshot(value));
+            }
         }
-        Object object = instantiator.finish(partial);
-        return hooks == null ? object : hooks.resolve(object);
+        Object created = instantiator.finish(partial);
+        Object object = hooks == null ? created : hooks.resolve(created);
+        if (unknown != null && original != null) {
+            unknown.add(object, original);
+        }
+        return object;
+    }
+
+    /** A sparse layout omits fields that the class of its writer had, so it cannot show a rename. The checks of keys report one. */
+    private void skip(
+            Level1Kryo kryo,
+            BoundedInput input,
+            Layout layout,
+            String name,
+            int end,
+            UnknownFields.@Nullable Original original) {
+        int start = input.position();
+        if (!layout.sparse() && !renamed.isDeclared(name)) {
+            kryo.skippedField = true;
+            List<Field> missing = start == end ? List.of() : missing(layout);
+            // The ID of a class that only a newer list has is not registered.
+            Registration stored = missing.isEmpty() ? null : kryo.getRegistration(input.readVarInt(true) - 2);
+            if (stored != null) {
+                renamed.requireNoRename(name, stored.getType(), missing);
+            }
+            if (original != null) {
+                byte[] value = Arrays.copyOfRange(input.getBuffer(), start, end);
+                original.skipped().add(new UnknownFields.Skipped(name, value, kryo.declaredNames()));
+            }
+        }
+        input.setPosition(end);
+    }
+
+    /** The fields of this class that the writer's class lacked. A writer can omit an added component although it has it. */
+    private List<Field> missing(Layout layout) {
+        BitSet stored = new BitSet();
+        for (int target : layout.targets()) {
+            if (target >= 0) {
+                stored.set(target);
+            }
+        }
+        return stored.cardinality() == fields.length
+                ? List.of()
+                : IntStream.range(0, fields.length)
+                        .filter(i -> !stored.get(i) && !AddedComponents.isAdded(fields[i]))
+                        .mapToObj(i -> fields[i].field())
+                        .toList();
     }
 
     private Layout readLayout(Level1Kryo kryo, BoundedInput input) {
@@ -288,18 +388,31 @@ final class Level1FieldSerializer extends Serializer<Object> {
     }
 
     private Layout readNames(BoundedInput input, int code) {
+        List<String> stored = new ArrayList<>();
         List<String> names = new ArrayList<>();
         BitSet plain = new BitSet(0);
         for (int remaining = code >>> 1; remaining > 0; remaining--) {
             String name = String.valueOf(input.readString());
+            stored.add(name);
             if (added != null && name.endsWith(AddedComponents.PLAIN_SUFFIX)) {
                 plain.set(names.size());
                 name = name.substring(0, name.length() - AddedComponents.PLAIN_SUFFIX.length());
             }
             names.add(name);
         }
-        return new Layout(
-                names.stream().mapToInt(name -> indexOf(name, names)).toArray(), plain, (code & 1) != 0, new byte[0]);
+        int[] targets = names.stream().mapToInt(name -> indexOf(name, names)).toArray();
+        for (int i = 0; i < targets.length; i++) {
+            if (targets[i] < 0 && renamed.isDeclared(names.get(i))) {
+                targets[i] = indexOfRenamed(names.get(i), targets);
+            }
+        }
+        return new Layout(stored, targets, plain, (code & 1) != 0, new byte[0]);
+    }
+
+    /** Finds a field that is also read under this name, unless another stored field already has it as its target. */
+    private int indexOfRenamed(String name, int[] targets) {
+        return indexOfOnly(field -> RenamedFields.namesOf(field.field()).contains(StoredField.simple(name))
+                && IntStream.of(targets).noneMatch(target -> target >= 0 && fields[target].equals(field)));
     }
 
     private int indexOf(String name, List<String> stored) {

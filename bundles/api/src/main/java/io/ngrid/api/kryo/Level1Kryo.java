@@ -30,6 +30,13 @@ final class Level1Kryo extends Kryo {
     private @Nullable List<Object> withHooks;
     private boolean noFieldSerializer;
 
+    /** Is filled while a value is read for an update, and used while its replacement is written. Otherwise it is null. */
+    @Nullable
+    UnknownFields unknownFields;
+
+    /** Whether a field has been skipped that an update would keep. */
+    boolean skippedField;
+
     /**
      * Creates an instance for use by one thread at a time.
      *
@@ -118,6 +125,13 @@ final class Level1Kryo extends Kryo {
     /** Returns the number of layouts declared so far, for {@link #forgetLayoutsSince}. */
     int layoutMark() {
         return declaredLayouts.size();
+    }
+
+    /** The field names that the next object of each class can reuse. */
+    Map<Class<?>, List<String>> declaredNames() {
+        Map<Class<?>, List<String>> names = new HashMap<>();
+        declaredLayouts.forEach(serializer -> serializer.addDeclaredNames(names));
+        return names;
     }
 
     void layoutDeclared(Level1FieldSerializer type) {

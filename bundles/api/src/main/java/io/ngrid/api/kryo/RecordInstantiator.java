@@ -27,7 +27,7 @@ final class RecordInstantiator extends Instantiator {
         for (int i = 0; i < components.length; i++) {
             types[i] = components[i].getType();
             for (int f = 0; f < fields.size(); f++) {
-                if (fields.get(f).name().equals(components[i].getName())) {
+                if (fields.get(f).field().getName().equals(components[i].getName())) {
                     positions[f] = i;
                     zeros[i] = fields.get(f).zero();
                 }

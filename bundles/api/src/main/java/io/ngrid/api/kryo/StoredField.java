@@ -1,5 +1,6 @@
 package io.ngrid.api.kryo;
 
+import io.ngrid.api.ConfigurationException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -53,7 +54,9 @@ record StoredField(
             if (!Modifier.isTransient(field.getModifiers())) {
                 field.setAccessible(true);
                 Class<?> owner = field.getDeclaringClass();
-                String name = field.getName() + (owner == type ? "" : INHERITED + owner.getSimpleName());
+                String name = RenamedFields.namesOf(field).getFirst()
+                        + (owner == type ? "" : INHERITED + owner.getSimpleName());
+                requireUnique(name, field, fields);
                 while (!names.add(name)) {
                     name += "^";
                 }
@@ -62,6 +65,16 @@ record StoredField(
         }
         fields.sort(Comparator.comparing(StoredField::name));
         return fields;
+    }
+
+    private static void requireUnique(String name, Field field, List<StoredField> others) {
+        for (StoredField other : others) {
+            if (other.name().equals(name) && other.field().getDeclaringClass() == field.getDeclaringClass()) {
+                throw new ConfigurationException("the fields " + other.field().getName() + " and " + field.getName()
+                        + " of class " + field.getDeclaringClass().getName() + " are both stored as " + simple(name)
+                        + "; give one of them another name with @StoredAs");
+            }
+        }
     }
 
     /** Returns the non-synthetic instance fields of a class, followed by those of its non-JDK superclasses. */

@@ -1,5 +1,6 @@
 package io.ngrid.api.kryo;
 
+import io.ngrid.api.RemovedFields;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class Versions {
 
         record Line(String article, int count, List<String> notes) {}
 
+        @RemovedFields("any") // a number in it would fit the field gone
         static class Order {
             long id = 5;
             String customer = "?";
@@ -115,6 +117,7 @@ final class Versions {
             Label label;
         }
 
+        @RemovedFields({"gone", "removed", "tags"}) // its field of type Object could hold any of them
         static class Order {
             Label label = new Label("new", null);
             Map<Color, Address> addresses = new TreeMap<>();

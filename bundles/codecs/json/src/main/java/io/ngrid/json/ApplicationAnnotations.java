@@ -2,6 +2,7 @@ package io.ngrid.json;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -102,6 +103,12 @@ final class ApplicationAnnotations extends JacksonAnnotationIntrospector {
     public boolean isAnnotationBundle(Annotation annotation) {
         return Arrays.stream(annotation.annotationType().getAnnotations())
                 .anyMatch(meta -> meta.annotationType().getName().equals(JacksonAnnotationsInside.class.getName()));
+    }
+
+    /** Unknown members are skipped in any case. With {@code ignoreUnknown}, Jackson would not report them to {@link UnknownMembers}. */
+    @Override
+    public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
+        return super.findPropertyIgnoralByName(config, annotated).withoutIgnoreUnknown();
     }
 
     // The superclass reads the annotations of enum constants without _findAnnotation.

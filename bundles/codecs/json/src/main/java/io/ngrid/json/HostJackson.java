@@ -2,14 +2,19 @@ package io.ngrid.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import io.ngrid.api.CodecException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.function.UnaryOperator;
 
 /** Outside OSGi, the application chooses the version of Jackson. The stored bytes must not depend on it. */
 final class HostJackson {
@@ -40,10 +45,20 @@ final class HostJackson {
 
     /** Writes UTF-8, in which only an unpaired surrogate is escaped. The writer must come from {@link #factory}. */
     static byte[] write(ObjectWriter writer, Object object) throws JsonProcessingException {
-        if (WRITES_UTF8) {
-            return writer.writeValueAsBytes(object);
+        return WRITES_UTF8 ? writer.writeValueAsBytes(object) : utf8(writer.writeValueAsString(object));
+    }
+
+    /** Does the same through a decorator of the generator. */
+    static byte[] write(ObjectWriter writer, Object object, UnaryOperator<JsonGenerator> decorator) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        StringWriter text = new StringWriter();
+        try (JsonGenerator target = WRITES_UTF8 ? writer.createGenerator(bytes) : writer.createGenerator(text)) {
+            writer.writeValue(decorator.apply(target), object);
         }
-        String json = writer.writeValueAsString(object);
+        return WRITES_UTF8 ? bytes.toByteArray() : utf8(text.toString());
+    }
+
+    private static byte[] utf8(String json) {
         StringBuilder text = new StringBuilder(json.length());
         json.codePoints().forEach(c -> {
             if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {

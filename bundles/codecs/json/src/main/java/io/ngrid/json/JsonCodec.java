@@ -1,5 +1,6 @@
 package io.ngrid.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -11,11 +12,13 @@ import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
+import io.ngrid.api.ValueUpdate;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +119,7 @@ final class JsonCodec<T> implements Codec<T> {
             return bytes;
         }
         // Jackson writes many objects that it cannot read, or reads as different ones.
-        T copy = read(bytes, () -> describe(object) + " is rejected, because its JSON cannot be decoded");
+        T copy = read(reader, bytes, () -> describe(object) + " is rejected, because its JSON cannot be decoded");
         Difference difference;
         try {
             difference = check.compare(object, copy, bytes);
@@ -160,10 +163,42 @@ final class JsonCodec<T> implements Codec<T> {
 
     @Override
     public T decode(byte[] bytes) {
-        return read(bytes, () -> "the JSON cannot be decoded as " + type.getName());
+        return decode(reader, bytes);
     }
 
-    private T read(byte[] bytes, Supplier<String> problem) {
+    private T decode(ObjectReader reader, byte[] bytes) {
+        return read(reader, bytes, () -> "the JSON cannot be decoded as " + type.getName());
+    }
+
+    @Override
+    public ValueUpdate<T> decodeForUpdate(byte[] bytes) {
+        UnknownMembers unknown = new UnknownMembers();
+        T value = decode(reader.withAttribute(UnknownMembers.class, unknown), bytes);
+        if (unknown.isEmpty() || keys) {
+            return ValueUpdate.of(value, this::encode);
+        }
+        KeptMembers kept = new KeptMembers(unknown);
+        try {
+            write(value, kept::recording);
+        } catch (CodecException e) {
+            // A getter may fail until the update has set a property that the stored value lacks.
+            kept.recordWithoutPlaces();
+        }
+        return ValueUpdate.of(value, (replacement, _) -> {
+            encode(replacement); // runs the checks
+            return write(replacement, kept::adding);
+        });
+    }
+
+    private byte[] write(Object object, UnaryOperator<JsonGenerator> decorator) {
+        try {
+            return HostJackson.write(writer(), object, decorator);
+        } catch (IOException | RuntimeException e) {
+            throw failure(describe(object) + " cannot be encoded as JSON", e);
+        }
+    }
+
+    private T read(ObjectReader reader, byte[] bytes, Supplier<String> problem) {
         T object;
         try {
             object = reader.readValue(bytes);

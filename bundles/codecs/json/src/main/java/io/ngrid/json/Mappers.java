@@ -38,6 +38,7 @@ final class Mappers {
         JsonMapper.Builder builder = Remedies.mapperBuilder(factory)
                 .annotationIntrospector(new ApplicationAnnotations())
                 .addModules(new JavaTimeModule(), new Jdk8Module(), UnsupportedTypes.module(keys), ExactValues.module())
+                .addModule(UnknownMembers.module())
                 // The default, HashSet, would lose the order of the elements.
                 .addModule(new SimpleModule().addAbstractTypeMapping(Set.class, LinkedHashSet.class))
                 .subtypeResolver(new TypeNames(formerNames, keys))

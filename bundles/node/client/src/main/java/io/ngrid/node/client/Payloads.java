@@ -23,7 +23,11 @@ public final class Payloads {
     private Payloads() {}
 
     public static <T> byte[] encode(Codec<T> codec, T object, int level, String description) {
-        byte[] bytes = codec.encode(object, level);
+        return checkSize(codec.encode(object, level), description);
+    }
+
+    /** Returns the bytes if they fit into one operation. */
+    public static byte[] checkSize(byte[] bytes, String description) {
         if (bytes.length > MAX_BYTES) {
             throw tooLarge(description, bytes.length);
         }

@@ -13,6 +13,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.ValueUpdate;
 import io.ngrid.api.Versioned;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
@@ -465,7 +466,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
                 }
                 if (update.takeTurn()) {
                     V next = function.apply(key);
-                    if (update.write(current, encodeOrNull(next, encoded))) {
+                    if (update.write(current, encodeOrNull(null, next, encoded))) {
                         return next;
                     }
                 }
@@ -495,8 +496,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
             while (true) {
                 OptimisticUpdate.Current current = update.read();
                 byte[] value = current.value();
-                V next = function.apply(value == null ? null : payloads.decodeValue(value));
-                if (update.write(current, encodeOrNull(next, key))) {
+                ValueUpdate<V> stored = value == null ? null : payloads.decodeForUpdate(value);
+                V next = function.apply(stored == null ? null : stored.value());
+                if (update.write(current, encodeOrNull(stored, next, key))) {
                     return next;
                 }
             }
@@ -514,8 +516,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
                     return null;
                 }
                 if (update.takeTurn()) {
-                    V next = function.apply(payloads.decodeValue(value));
-                    if (update.write(current, encodeOrNull(next, key))) {
+                    ValueUpdate<V> stored = payloads.decodeForUpdate(value);
+                    V next = function.apply(stored.value());
+                    if (update.write(current, encodeOrNull(stored, next, key))) {
                         return next;
                     }
                 }
@@ -524,8 +527,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         }
     }
 
-    private byte @Nullable [] encodeOrNull(@Nullable V value, byte[] key) {
-        return value == null ? null : payloads.encodeValue(value, key);
+    private byte @Nullable [] encodeOrNull(@Nullable ValueUpdate<V> stored, @Nullable V value, byte[] key) {
+        if (value == null) {
+            return null;
+        }
+        return stored == null ? payloads.encodeValue(value, key) : payloads.encodeReplacement(stored, value, key);
     }
 
     private OptimisticUpdate newUpdate(byte[] key) {
@@ -668,7 +674,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     void set(MapPageIterator.StoredEntry entry, V value) {
-        byte[] bytes = payloads.encodeValue(value, entry.key);
+        byte[] bytes = payloads.encodeReplacement(payloads.decodeForUpdate(entry.value), value, entry.key);
         MapAction.Put put = new MapAction.Put(name, entry.key, bytes, MapAction.Condition.ALWAYS, 0);
         calls.write(Result.Previous.class, put);
         entry.value = bytes;

@@ -2,6 +2,7 @@ package io.ngrid.node.client.map;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
+import io.ngrid.api.ValueUpdate;
 import io.ngrid.node.client.Payloads;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.MapAction;
@@ -120,6 +121,13 @@ final class MapEntryCodec<K, V> {
         return bytes;
     }
 
+    /** Like {@link #encodeValue}, but keeps the stored fields that the value's class lacks. */
+    byte[] encodeReplacement(ValueUpdate<V> update, V value, byte[] key) {
+        byte[] bytes = update.encode(Objects.requireNonNull(value, "value"), level.getAsInt());
+        Payloads.checkTogether(key, Payloads.checkSize(bytes, "a value"));
+        return bytes;
+    }
+
     /** The encoding of any object as a value, for comparisons. */
     @SuppressWarnings("unchecked") // encoding fails for an object that is not a V
     ByteKey contentOf(Object value) {
@@ -132,6 +140,10 @@ final class MapEntryCodec<K, V> {
 
     V decodeValue(byte[] bytes) {
         return decode(values, bytes, "a value of map " + map);
+    }
+
+    ValueUpdate<V> decodeForUpdate(byte[] bytes) {
+        return decode(values, values::decodeForUpdate, bytes, "a value of map " + map);
     }
 
     /** Decodes the value that a write replaced. If that fails, the exception states whether the write took effect. */
@@ -150,8 +162,12 @@ final class MapEntryCodec<K, V> {
     }
 
     private static <T> T decode(Codec<T> codec, byte[] bytes, String description) {
+        return decode(codec, codec::decode, bytes, description);
+    }
+
+    private static <T> T decode(Codec<?> codec, Function<byte[], T> decoder, byte[] bytes, String description) {
         try {
-            return codec.decode(bytes);
+            return decoder.apply(bytes);
         } catch (RuntimeException | LinkageError e) {
             throw new CodecException(
                     description + " (" + bytes.length + " bytes) cannot be decoded by codec " + codec.name() + ": "
