@@ -34,7 +34,7 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p><b>Expiry.</b> In a map with a time to live, a write that specifies no expiry starts that time again. In any other
  * map, a plain put makes the entry permanent. The {@code replace} and {@code compute} methods and {@code merge} keep the
- * expiry of an existing entry there, once the cluster has feature level 15.
+ * expiry of an existing entry there.
  *
  * <p><b>Views.</b> {@code keySet}, {@code values} and {@code entrySet} are live, weakly consistent views that fetch
  * entries in pages. Their streams do not report a size. Removal through a value or an entry, including through an
@@ -184,8 +184,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * Stores a value that expires after the given time to live. A later plain put of the key replaces both the value
      * and its expiry.
      *
-     * <p>The time to live is measured in cluster time. An entry is removed a few tens of milliseconds after it is due,
-     * and never in the first five seconds after a failed leader is replaced.
+     * <p>The time to live is measured in cluster time. An entry is removed a few tens of milliseconds after it is due.
      *
      * @param key the key
      * @param value the value
@@ -213,7 +212,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * Adds a listener that resumes after the given index. If the index is 0, the listener first receives all entries.
      * If the index is ahead of the cluster, or from before an offline restore or a forced recovery, it first receives
      * {@link MapListener#onClear} and then all entries. So it does at every such call if an online restore or an import
-     * has written to the map at feature level 15 or later, because the index may then be one of the source.
+     * has written to the map, because the index may then be one of the source.
      *
      * <p>Prefer {@link #addListener(MapListener, MapPosition)}, which identifies its cluster.
      *

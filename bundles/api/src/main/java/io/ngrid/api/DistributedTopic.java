@@ -44,7 +44,7 @@ public interface DistributedTopic<E> {
      *
      * @param element the element
      * @param options its options
-     * @return {@code ADDED} or {@code DUPLICATE}, with the publication's number in the topic. It has its own sequence
+     * @return {@code ADDED} or {@code DUPLICATE}, with the sequence 0, because the element has another sequence
      *     in each subscription
      * @throws SubscriptionFullException see {@link #publish(Object)}
      */

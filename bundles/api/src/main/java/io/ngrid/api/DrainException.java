@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * earlier are in the collection. That element and the following ones are in the queue, at their positions.
  *
  * <p>Elements are polled in batches, so the rest of the batch has to return to the queue. It becomes dead letters instead if the
- * collection has been so slow that its node has meanwhile made a thousand other writes. If neither is possible, as in an outage
- * or below feature level 15, {@link #elements} has that rest. The message states which case applies.
+ * collection has been so slow that its node has meanwhile made a thousand other writes. If neither is possible, as in an outage,
+ * {@link #elements} has that rest. The message states which case applies.
  *
  * <p>This class extends {@link IllegalStateException}, which a full collection conventionally throws. The cause is the
  * exception thrown by the collection. If the collection is a distributed queue and the cause is an

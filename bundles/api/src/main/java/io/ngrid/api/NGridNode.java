@@ -128,7 +128,9 @@ public interface NGridNode extends AutoCloseable {
      *
      * <p>The other settings are a declaration. A value applies to an existing queue if the program has changed it, and
      * has no effect if the program only repeats it, so a restart undoes no {@link #changeQueue}. A setting that is
-     * unset changes nothing. The capacity and the full policy are declared together, unless both are the defaults.
+     * unset changes nothing, except that it removes a limit that drops data and that the program's previous run has
+     * declared. So pass the same settings everywhere, or open the queue by name. A value that would drop stored
+     * elements waits until it drops none. The capacity and the full policy are declared together, unless both are the defaults.
      *
      * @param settings the settings; their codec name takes precedence over {@code codec.name()}
      * @param codec the codec for the elements

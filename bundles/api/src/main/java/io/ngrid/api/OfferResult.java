@@ -4,7 +4,7 @@ package io.ngrid.api;
  * The result of an {@linkplain DistributedQueue#offer(Object, OfferOptions) offer with options}.
  *
  * @param status whether the element was added and, if not, why
- * @param sequence the sequence of the element, or of the earlier one for a duplicate; 0 if the queue is full, or if the
+ * @param sequence the sequence of the element, or of the earlier one for a duplicate; 0 for a publication, if the queue is full, or if the
  *     earlier element was added before an online restore or import
  * @since 1.4
  */

@@ -102,7 +102,7 @@ public interface QueueAdmin<E> {
      * been redriven, and so never expires. A move never displaces another element, whatever the target's
      * {@link FullPolicy}.
      *
-     * <p>From feature level 15, the element keeps the rest of its delay, also that of a retry. Call {@link #deliverNow}
+     * <p>The element keeps the rest of its delay, also that of a retry. Call {@link #deliverNow}
      * first to end it. An element in flight is removed as by {@link #delete}, so both its consumer and a consumer of the
      * target may handle it.
      *

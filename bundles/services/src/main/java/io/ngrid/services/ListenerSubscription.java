@@ -171,7 +171,9 @@ final class ListenerSubscription {
         ((BundleAware) node).ensureSubscription(ObjectKind.QUEUE.stored(settings.with(subscribed)));
         declareFilter(node, queue.name());
         // A first call waits for the declaration, so that the filter applies before the listener counts as subscribed.
-        var _ = node.queue(QueueSettings.of(queue.name(), settings.codec()), Codecs.bytes())
+        var _ = ((BundleAware) node)
+                .forBundle("")
+                .queue(QueueSettings.of(queue.name(), settings.codec()), Codecs.bytes())
                 .sizeAsLong();
         CurrentNode.awaitCatalog(node);
         queue.refreshFrom(node);

@@ -128,5 +128,29 @@ public final class ReplayLevels {
     /** An atomic step or another large write can be the only step of a batch, which the leader does not send back. */
     public static final int SHARED_WRITES = 14;
 
+    /** The cluster records what files and programs declare, and applies a declaration only if it is an edit. */
+    public static final int DECLARATIONS = 15;
+
+    /** A conditional put keeps the deadline of the entry that it replaces, unless the map has a time to live. */
+    public static final int KEPT_EXPIRY = 15;
+
+    /** The elements that the target of a drain has not accepted return to their queue, and a move keeps the remaining delay. */
+    public static final int KEPT_PLACES = 15;
+
+    /** A subscription's {@code element.ttl} counts from the time at which a delayed publication is due. */
+    public static final int TTL_FROM_DUE_TIME = 15;
+
+    /** A map records that entries were loaded into it, so that a listener's plain index may be of another cluster. */
+    public static final int LOADED_MAPS = 15;
+
+    /** Deleting a queue also deletes the dead letters of its dead-letter queue from below level 4, and any that remain can be deleted. */
+    public static final int ORPHANED_DEAD_LETTERS = 15;
+
+    /** A queue can let its ordering keys take turns, and limit each of them. */
+    public static final int FAIR_QUEUES = 15;
+
+    /** A rate makes up for grants that are late by more than its tolerance. */
+    public static final int LATE_GRANTS = 15;
+
     private ReplayLevels() {}
 }

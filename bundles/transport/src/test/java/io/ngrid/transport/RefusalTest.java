@@ -354,20 +354,20 @@ class RefusalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"13, 13", "13,", ", 13", "0, 13"})
+    @CsvSource({"14, 14", "14,", ", 14", "0, 14"})
     void rejectsThePreviousReleaseWhileBothLogsAreBelowItsLevel(@Nullable Integer ownLevel, @Nullable Integer peerLevel)
             throws Exception {
-        List<TestTransport> pair = startPair(ownLevel, peerLevel, 14);
+        List<TestTransport> pair = startPair(ownLevel, peerLevel, 15);
 
         for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, pair.get(0), pair.get(1))) {
             assertThat(reported.message())
-                    .contains("serves only from feature level 14", "run 1.11.0 on all nodes", "ngrid:level-raise")
+                    .contains("serves only from feature level 15", "run 1.12.0 on all nodes", "ngrid:level-raise")
                     .endsWith("upgrade them together");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"14, 14, 14", "14, 13, 14", "13, 14, 14", "14, , 14", ", 14, 14", ", , 14", "13, 13, 15", "13, , 15"})
+    @CsvSource({"15, 15, 15", "15, 14, 15", "14, 15, 15", "15, , 15", ", 15, 15", ", , 15", "14, 14, 16", "14, , 16"})
     void admitsAPeerWithWhichItReachesAServedLevel(
             @Nullable Integer ownLevel, @Nullable Integer peerLevel, int peerKnownLevel) throws Exception {
         List<TestTransport> pair = startPair(ownLevel, peerLevel, peerKnownLevel);
@@ -379,22 +379,22 @@ class RefusalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({",", "13, 13", "13,", ", 13", "14, 13", "15,"})
+    @CsvSource({",", "14, 14", "14,", ", 14", "15, 14", "16,"})
     void alwaysRejectsAReleaseBeforeThePreviousOne(@Nullable Integer ownLevel, @Nullable Integer peerLevel)
             throws Exception {
-        List<TestTransport> pair = startPair(ownLevel, peerLevel, 13);
+        List<TestTransport> pair = startPair(ownLevel, peerLevel, 14);
 
         for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, pair.get(0), pair.get(1))) {
             assertThat(reported.message())
                     .contains(
-                            ownLevel != null && ownLevel >= 14
-                                    ? "supports at most 13: upgrade node-2"
-                                    : "run 1.11.0 on all nodes");
+                            ownLevel != null && ownLevel >= 15
+                                    ? "supports at most 14: upgrade node-2"
+                                    : "run 1.12.0 on all nodes");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({", run 1.11.0 on all nodes", "13, run 1.11.0 on all nodes", "14, supports at most 0: upgrade node-2"})
+    @CsvSource({", run 1.12.0 on all nodes", "14, run 1.12.0 on all nodes", "15, supports at most 0: upgrade node-2"})
     void tellsThePeerWithTheShortestHandshakeWhyItIsRejected(@Nullable Integer ownLevel, String remedy)
             throws Exception {
         Member self = member("node-1", storage());

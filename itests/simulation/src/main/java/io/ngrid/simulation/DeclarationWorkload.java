@@ -6,26 +6,29 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Rolls versions of a declared time to live out and back, one instance at a time, between restarts, stale instances and commands [Q57].
- * The check does not repeat the rules: the value must be that of the latest rollout or command.
+ * The check does not repeat the rules: the value must be that of the latest rollout or command. From level 16, a version can omit the TTL, which
+ * then ends with the last instance of its rollout. A second queue has an element that no declared TTL may end.
  *
  * <p>Each step is repeated on its node until it has a result, so no earlier attempt can follow the next step.
  */
 final class DeclarationWorkload {
     private static final String QUEUE = "declared";
+    private static final String BACKLOG = "declared-backlog";
     private static final long MILLI = 1_000_000;
     private static final int INSTANCES = 3;
 
@@ -34,6 +37,12 @@ final class DeclarationWorkload {
 
     /** The record keeps 100 sources. */
     private static final int MAX_ADDED = 50;
+
+    /** The version that declares no TTL. */
+    private static final int UNLIMITED = -1;
+
+    private static final List<String> RUNNING =
+            IntStream.range(0, INSTANCES).mapToObj(i -> "instance-" + i).toList();
 
     private record Step(
             SimulatedNode node, Action action, @Nullable Duration expected) {}
@@ -52,6 +61,11 @@ final class DeclarationWorkload {
     private int runs;
     private int added;
     private boolean created;
+
+    /** Whether a command may have set the value in effect. */
+    private boolean commanded;
+
+    private int backlogSteps;
     private @Nullable Step step;
     private @Nullable Duration expected;
     private long completedIndex;
@@ -86,7 +100,7 @@ final class DeclarationWorkload {
         SimulatedNode node = current != null
                 ? current.node()
                 : cluster.nodes().get(random.nextInt(cluster.nodes().size()));
-        if (pending() > 0 || !node.isUp() || node.isPaused() || node.client().level() < FeatureLevel.DECLARATIONS) {
+        if (pending() > 0 || !node.isUp() || node.isPaused() || node.client().level() < FeatureLevel.OLDEST_SERVED) {
             return;
         }
         if (current == null) {
@@ -121,57 +135,122 @@ final class DeclarationWorkload {
                         Objects.equals(actual, expected),
                         "[Q57]",
                         () -> node + " has element.ttl = " + actual + " instead of " + expected);
+        if (backlogSteps > 2) {
+            QueueState backlog = Objects.requireNonNull(state.queue(BACKLOG));
+            DeliverySettings settings = backlog.settings().deliveries();
+            cluster.monitor()
+                    .require(
+                            backlog.totalSize() > 0
+                                    && settings.elementTtl() == null
+                                    && Objects.equals(settings.maxDeliveries(), backlogSteps),
+                            "[Q57]",
+                            () -> node + " has " + backlog.totalSize() + " elements in " + backlog.settings()
+                                    + " after step " + backlogSteps);
+        }
     }
 
     private Step nextStep(SimulatedNode node) {
         if (!created) {
             return new Step(node, new CatalogAction.CreateQueue(settings(null)), null);
         }
-        int kind = random.nextInt(10);
+        int kind = random.nextInt(11);
         int instance = random.nextInt(INSTANCES);
-        if (kind < 2 && deployed[instance] > 0) {
+        if (kind == 10 && isCurrent(node)) {
+            return new Step(node, nextForBacklog(), expected);
+        }
+        if (kind < 2 && deployed[instance] != 0 && target != UNLIMITED) {
             Duration ttl = random.nextBoolean() ? null : Duration.ofDays(1 + random.nextInt(9));
+            commanded = true;
             return new Step(node, new CatalogAction.DefineQueue(settings(ttl), true), ttl);
         }
-        if (kind < 4 && deployed[instance] > 0) { // a restart
-            return new Step(node, declare("instance " + instance, deployed[instance]), expected);
+        if (kind < 4 && deployed[instance] != 0) { // a restart
+            return new Step(node, declare(node, RUNNING.get(instance), deployed[instance]), expected);
         }
-        if (kind < 5 && targetApplied && added < MAX_ADDED) { // an added instance with any version so far
-            return new Step(node, declare("added " + ++added, 1 + random.nextInt(versions)), expected);
+        if (kind < 5
+                && targetApplied
+                && added < MAX_ADDED) { // an added instance with any version so far, which then ends
+            return new Step(node, declare(node, "added-" + ++added, 1 + random.nextInt(versions)), expected);
         }
         return deploy(node);
     }
 
-    private Step deploy(SimulatedNode node) {
-        List<Integer> outdated = new ArrayList<>();
-        for (int instance = 0; instance < INSTANCES; instance++) {
-            if (deployed[instance] != target) {
-                outdated.add(instance);
+    private static boolean isCurrent(SimulatedNode node) {
+        return node.client().level() >= FeatureLevel.SAFE_DECLARATIONS;
+    }
+
+    /** Creates the queue and its element, and then declares a TTL that must wait, together with another key that must apply. */
+    private Action nextForBacklog() {
+        QueueSettings plain = QueueSettings.of(BACKLOG, "bytes");
+        return switch (++backlogSteps) {
+            case 1 -> new CatalogAction.CreateQueue(plain);
+            case 2 ->
+                new QueueAction.OfferDelayed(
+                        BACKLOG, List.of(new byte[1]), Duration.ofDays(300).toNanos());
+            default -> {
+                cluster.monitor().reached(CoordinationCase.DECLARATION_KEPT_BACKLOG);
+                yield new DeclarationAction.DeclareQueue(
+                        plain.with(DeliverySettings.UNSET
+                                .withElementTtl(Duration.ofSeconds(1))
+                                .withMaxDeliveries(backlogSteps)),
+                        declaration(RUNNING.getFirst(), List.of("element.ttl", "max.deliveries"))
+                                .withRunning(RUNNING));
             }
-        }
+        };
+    }
+
+    private Step deploy(SimulatedNode node) {
+        List<Integer> outdated = IntStream.range(0, INSTANCES)
+                .filter(instance -> deployed[instance] != target)
+                .boxed()
+                .toList();
         if (outdated.isEmpty()) {
-            boolean rollback = versions == MAX_VERSIONS || (versions > 1 && random.nextBoolean());
-            target = rollback ? 1 + (target + random.nextInt(versions - 1)) % versions : ++versions;
+            target = nextTarget(node);
             targetApplied = false;
             return deploy(node);
         }
         int instance = outdated.get(random.nextInt(outdated.size()));
         deployed[instance] = target;
+        Action action = declare(node, RUNNING.get(instance), target);
+        if (target == UNLIMITED) {
+            targetApplied = outdated.size() == 1;
+            if (targetApplied) {
+                cluster.monitor().reached(CoordinationCase.DECLARATION_RESET_LIMIT);
+            }
+            return new Step(node, action, targetApplied ? null : expected);
+        }
         if (!targetApplied && target < versions) {
             cluster.monitor().reached(CoordinationCase.DECLARATION_ROLLED_BACK);
         } else if (targetApplied && !Duration.ofHours(target).equals(expected)) {
             cluster.monitor().reached(CoordinationCase.DECLARATION_KEPT_COMMAND);
         }
         Duration after = targetApplied ? expected : Duration.ofHours(target);
+        // Level 15 does not record that an edit has replaced a command's value.
+        commanded &= targetApplied || !isCurrent(node) || Objects.equals(after, expected);
         targetApplied = true;
-        return new Step(node, declare("instance " + instance, target), after);
+        return new Step(node, action, after);
     }
 
-    private Action declare(String instance, int version) {
-        UUID run = fromFiles ? null : new UUID(0, runs);
-        runs++;
+    private int nextTarget(SimulatedNode node) {
+        if (target == UNLIMITED) {
+            return 1 + random.nextInt(versions);
+        }
+        if (isCurrent(node) && !commanded && random.nextBoolean()) {
+            return UNLIMITED;
+        }
+        boolean rollback = versions == MAX_VERSIONS || (versions > 1 && random.nextBoolean());
+        return rollback ? 1 + (target + random.nextInt(versions - 1)) % versions : ++versions;
+    }
+
+    private Action declare(SimulatedNode node, String instance, int version) {
+        Declaration declaration = declaration(instance, version == UNLIMITED ? List.of() : List.of("element.ttl"));
         return new DeclarationAction.DeclareQueue(
-                settings(Duration.ofHours(version)), new Declaration(instance, run, List.of("element.ttl")));
+                settings(version == UNLIMITED ? null : Duration.ofHours(version)),
+                isCurrent(node) ? declaration.withRunning(RUNNING) : declaration);
+    }
+
+    private Declaration declaration(String instance, List<String> keys) {
+        runs++;
+        return new Declaration(Declaration.declarer(instance, "source"), fromFiles ? null : new UUID(0, runs), keys);
     }
 
     private static QueueSettings settings(@Nullable Duration ttl) {

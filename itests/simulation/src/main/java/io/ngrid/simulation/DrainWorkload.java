@@ -7,7 +7,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,7 +58,7 @@ final class DrainWorkload {
     }
 
     private void act(SimulatedNode node) {
-        if (!node.isUp() || node.isPaused() || node.client().level() < FeatureLevel.KEPT_PLACES) {
+        if (!node.isUp() || node.isPaused() || node.client().level() < ReplayLevels.KEPT_PLACES) {
             return;
         }
         GridClient client = node.client();

@@ -14,7 +14,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
@@ -94,7 +94,7 @@ final class FairWorkload {
     }
 
     private boolean isReady(SimulatedNode node) {
-        return !stopped && KeyWorkload.isReady(node) && node.client().level() >= FeatureLevel.FAIR_QUEUES;
+        return !stopped && KeyWorkload.isReady(node) && node.client().level() >= ReplayLevels.FAIR_QUEUES;
     }
 
     private void act(SimulatedNode node) {

@@ -13,7 +13,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.simulation.ModelElement.Content;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Mark;
@@ -79,7 +78,7 @@ final class MessagingModel {
         clock.keepsNewest = level >= ReplayLevels.CLIENT_FAILOVER;
         clock.keepsStrictRetries = level >= ReplayLevels.STRICT_RETRIES;
         clock.excusesExpiries = level >= ReplayLevels.SURVIVED_EXPIRIES;
-        clock.makesUpLateGrants = level >= FeatureLevel.LATE_GRANTS;
+        clock.makesUpLateGrants = level >= ReplayLevels.LATE_GRANTS;
         index = entry.index();
         epoch = entry.epoch();
         long bridged = clock.advance(entry, hasGracePeriods, timersContinue);

@@ -14,6 +14,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
@@ -79,7 +80,8 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 epoch = entry.epoch();
                 stateAtEpochStart = before;
             }
-            boolean timersContinue = EpochStart.isPlanned(entry) // [Q8]
+            boolean timersContinue = monitor.levels.committed() >= FeatureLevel.PROMPT_TIMERS // [Q8]
+                    || EpochStart.isPlanned(entry)
                     || (before.level() >= ReplayLevels.PLANNED_TRANSFERS
                             && before.queues().isEmpty()
                             && before.maps().isEmpty());

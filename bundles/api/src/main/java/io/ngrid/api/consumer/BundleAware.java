@@ -31,7 +31,7 @@ public interface BundleAware {
 
     /**
      * Creates a durable subscription, or gives its topic and filter to a queue that has no topic and has never held an element. An existing
-     * subscription keeps its filter, except below feature level 15, which has no declarations.
+     * subscription keeps its filter.
      *
      * @param settings the settings of the queue, with a topic, and optionally a filter
      * @throws io.ngrid.api.ConfigurationException if the queue exists and cannot become this subscription

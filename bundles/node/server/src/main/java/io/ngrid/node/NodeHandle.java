@@ -199,7 +199,8 @@ class NodeHandle implements NGridNode, GatewayHost {
 
     @Override
     public <E> DistributedQueue<E> queue(String name, Codec<E> codec) {
-        return queue(QueueSettings.of(name, codec.name()), codec);
+        parts.codecs.add("queue", name, codec);
+        return open(QueueSettings.of(name, codec.name()), codec);
     }
 
     @Override
@@ -244,13 +245,17 @@ class NodeHandle implements NGridNode, GatewayHost {
 
     @Override
     public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {
-        return map(MapSettings.of(name, keys.name(), values.name()), keys, values);
+        return open(MapSettings.of(name, keys.name(), values.name()), keys, values);
     }
 
     @Override
     public <K, V> DistributedMap<K, V> map(MapSettings settings, Codec<K> keys, Codec<V> values) {
-        parts.codecs.add("map", settings.name(), values);
         declare(settings);
+        return open(settings, keys, values);
+    }
+
+    private <K, V> DistributedMap<K, V> open(MapSettings settings, Codec<K> keys, Codec<V> values) {
+        parts.codecs.add("map", settings.name(), values);
         return new ClusterMap<>(
                 settings,
                 keys,

@@ -122,7 +122,7 @@ final class NodeParts implements ScheduledBackups.Host {
         management.ownConditions.add(status -> keyChecks.conditions());
         management.ownConditions.add(status -> scheduler.conditions());
         management.ownConditions.add(status -> client.declarations().conditions());
-        client.declarations().start(management.auditTrail::audit, timeoutNanos);
+        client.declarations().start(management.auditTrail::audit, this::connectedNodes, timeoutNanos);
         engine.watch().onLocksChanged(locks::changed);
         engine.onCallback(client::enterCallbackThread);
     }
@@ -220,5 +220,12 @@ final class NodeParts implements ScheduledBackups.Host {
         engine.close();
         callbacks.close();
         listenerThreads.close();
+    }
+
+    private List<String> connectedNodes() {
+        return Objects.requireNonNull(engine.status()).peers().stream()
+                .filter(NodeStatus.PeerView::connected)
+                .map(peer -> peer.node().value())
+                .toList();
     }
 }

@@ -16,7 +16,9 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.StorageFullException;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.node.client.ListenerHost;
@@ -25,10 +27,12 @@ import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -288,5 +292,110 @@ class DeclaredSettingsTest {
         news.publish("1");
         assertThat(adopted.size()).isOne();
         assertThat(used.size()).isZero();
+    }
+
+    @Test
+    void rollbackRemovesTheLimitsThatDropDataButOpeningByNameDoesNot() {
+        QueueSettings limited = expiring(HOUR).withCapacity(2).withFullPolicy(FullPolicy.DROP_OLDEST);
+        node().queue(limited, TEXT).add("1");
+        node().map(CARTS.withTtl(HOUR), TEXT, TEXT).put("ann", "tea");
+        restart();
+
+        node().queue("orders", TEXT).add("2");
+        node().map("carts", TEXT, TEXT).put("bob", "tea");
+        assertThat(stored("orders")).isEqualTo(limited);
+        assertThat(node().maps()).containsExactly(CARTS.withTtl(HOUR));
+
+        DistributedQueue<String> orders = node().queue(ORDERS, TEXT);
+        orders.add("3");
+        node().map(CARTS, TEXT, TEXT).put("eve", "tea");
+        assertThat(orders.browse(0, 9)).containsExactly("1", "2", "3");
+        assertThat(stored("orders")).isEqualTo(ORDERS);
+        assertThat(node().maps()).containsExactly(CARTS);
+    }
+
+    @Test
+    void subscribingKeepsTheLimitsOfItsQueue() {
+        QueueSettings limited =
+                QueueSettings.of("news.some", "string").with(DeliverySettings.UNSET.withElementTtl(HOUR));
+        node().topic("news", TEXT).subscribe("some", EU);
+        assertThat(node().queue(limited, TEXT).size()).isZero();
+        restart();
+
+        assertThat(node().topic("news", TEXT).subscribe("some", EU).size()).isZero();
+
+        assertThat(stored("news.some").deliveries().elementTtl()).isEqualTo(HOUR);
+    }
+
+    @Test
+    void theFilterOfAnEarlierSubscribeReturnsAfterARestart() {
+        node().topic("news", TEXT).subscribe("some", EU);
+        node().topic("news", TEXT).subscribe("some", US);
+        restart();
+
+        node().topic("news", TEXT).subscribe("some", EU);
+
+        assertThat(stored("news.some").deliveries().filter()).isEqualTo(EU);
+    }
+
+    @Test
+    void ttlThatWouldEndAnElementWaitsWhileTheOtherKeysApply() {
+        DistributedQueue<String> orders = node().queue("orders", TEXT);
+        long sequence = orders.offer("tomorrow", OfferOptions.NONE.withDelay(Duration.ofDays(1)))
+                .sequence();
+
+        assertThat(node().queue(expiring(HOUR).withCapacity(5), TEXT).size()).isZero();
+
+        assertThat(stored("orders")).isEqualTo(ORDERS.withCapacity(5));
+        await().untilAsserted(() -> assertThat(differences())
+                .singleElement()
+                .asString()
+                .endsWith("ngrid:queue-set --element-ttl 1h orders"));
+        assertThat(orders.cancel(sequence)).isTrue();
+        await().untilAsserted(() ->
+                assertThat(stored("orders")).isEqualTo(expiring(HOUR).withCapacity(5)));
+        await().untilAsserted(() -> assertThat(differences()).isEmpty());
+    }
+
+    @Test
+    void rollbackWaitsForTheLearnerThatStillDeclaresTheLimit() {
+        cluster.stop(1);
+        cluster.start(1, config -> config.insecure(true));
+        node().queue(expiring(HOUR), TEXT).add("1");
+        try (NGridNode pod = NGridNodes.start(Timeouts.config()
+                .nodeId("pod")
+                .port(0)
+                .peers(cluster.addresses(1))
+                .dataDirectory(directory.resolve("pod"))
+                .build())) {
+            pod.queue(expiring(HOUR), TEXT).add("2");
+            ((ListenerHost) node()).closeLocks("");
+
+            node().queue(ORDERS, TEXT).add("3");
+
+            assertThat(stored("orders")).isEqualTo(expiring(HOUR));
+        }
+        await().untilAsserted(() -> assertThat(stored("orders")).isEqualTo(ORDERS));
+    }
+
+    @Test
+    void orderWithoutMemoryWaitsWhileTheHandleWorks() {
+        cluster.stop(1);
+        cluster.start(1, config -> config.option("queues.memory.max", "2M"));
+        DistributedQueue<String> orders = node().queue("orders", TEXT);
+        for (int first = 0; first < 25_000; first += 500) {
+            orders.offerAll(
+                    IntStream.range(first, first + 500).mapToObj(i -> "key" + i).toList(),
+                    OfferOptions.NONE::withOrderingKey);
+        }
+        QueueSettings fair = ORDERS.with(DeliverySettings.UNSET.withOption("order", "fair"));
+
+        assertThatThrownBy(() -> node().changeQueue(fair)).isInstanceOf(StorageFullException.class);
+        assertThat(node().queue(fair, TEXT).poll()).isEqualTo("key0");
+
+        await().untilAsserted(() ->
+                assertThat(differences()).singleElement().asString().contains("no memory left for order = fair"));
+        orders.clear();
+        await().untilAsserted(() -> assertThat(stored("orders")).isEqualTo(fair));
     }
 }

@@ -207,10 +207,10 @@ class ExportImportTest {
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("{\"export\":2,\"queues\":1,\"maps\":0,\"producers\":0}"),
                         line -> assertThat(line)
-                                .isEqualTo("{\"queue\":\"orders\",\"codec\":\"kryo\",\"classes\":[\""
+                                .startsWith("{\"queue\":\"orders\",\"codec\":\"kryo\",\"classes\":[\""
                                         + Order.class.getName()
                                         + "\"],\"fullPolicy\":\"reject\",\"level\":" + FeatureLevel.LATEST
-                                        + ",\"elements\":2}"),
+                                        + ",\"elements\":2,\"declarations\":"),
                         line -> assertThat(line)
                                 .startsWith("{\"queue\":\"orders\",\"element\":{\"number\":1,\"text\":\"one\\n\"},"
                                         + "\"elementBase64\":\""),

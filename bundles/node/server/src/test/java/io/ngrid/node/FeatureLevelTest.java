@@ -16,8 +16,8 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FeatureLevelTest {
     private static final int OLD = FeatureLevel.OLDEST_SERVED;
     private static final int NEW = FeatureLevel.LATEST;
-    private static final Action NEWER = new ElementAction.ReturnRest("q", 1, List.of(1L));
+    private static final Action NEWER = new RestoreAction.RaiseNumbers(1);
     private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir

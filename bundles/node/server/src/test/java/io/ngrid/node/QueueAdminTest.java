@@ -21,16 +21,14 @@ import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,12 +142,10 @@ class QueueAdminTest {
 
     @Test
     @Tag("slow")
-    void listingContinuesPastTheScanLimit() throws IOException, InterruptedException {
-        List<String> lines = new ArrayList<>(List.of("{\"queue\":\"sparse\",\"codec\":\"string\"}"));
-        lines.addAll(Collections.nCopies(50_001, "{\"queue\":\"sparse\",\"element\":\"\",\"delay\":\"PT1H\"}"));
-        assertThat(queue("sparse").size()).isZero(); // an import needs a cluster
-        ((NodeView) cluster.node(1))
-                .importLines(Files.write(directory.resolve("sparse.jsonl"), lines), false, line -> {});
+    void listingContinuesPastTheScanLimit() throws InterruptedException {
+        for (int i = 0; i < 51; i++) {
+            queue("sparse").offerAll(Collections.nCopies(1_000, ""), _ -> OfferOptions.NONE.withDelay(HOUR));
+        }
         queue("sparse").add("last");
         receive(queue("sparse"));
 

@@ -53,6 +53,7 @@ class WithoutQuorumTest {
             "ClusterSingleton",
             "Codec",
             "CodecFactory",
+            "ValueUpdate",
             "DeliveryListener",
             "MapEvent",
             "MapEventListener",
@@ -151,6 +152,7 @@ class WithoutQuorumTest {
                     .toList()) {
                 Class<?> type = Class.forName("io.ngrid.api." + file.replace(".java", ""));
                 if (type.isInterface()
+                        && !type.isAnnotation()
                         && Modifier.isPublic(type.getModifiers())
                         && !WITHOUT_CALLS.contains(type.getSimpleName())) {
                     Arrays.stream(type.getMethods())

@@ -3,19 +3,25 @@ package io.ngrid.node.client;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
+import io.ngrid.api.StorageFullException;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.settings.SettingsDiff;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,21 +43,17 @@ final class ActiveDeclaration {
      *
      * @param cluster null if this node had not applied its formation yet
      * @param index the object existed at this index
-     * @param refused the action, if the cluster has refused it
+     * @param refusal why the cluster has refused it, or some of its edits; empty otherwise
+     * @param isPartial whether a repetition may apply further edits
      */
-    private record Response(
-            @Nullable Object cluster,
-            int level,
-            long index,
-            @Nullable Action refused,
-            String reason) {}
+    private record Response(@Nullable Object cluster, int level, long index, String refusal, boolean isPartial) {}
 
     final DeclaredObject object;
     final Declaration declaration;
     private final String source;
     private final GridClient client;
-    private final RecordedSettings.Lookup lookup;
     private final Audit.Sink audit;
+    private final Supplier<List<String>> connected;
     private final long timeoutNanos;
 
     // Guarded by this.
@@ -60,6 +62,7 @@ final class ActiveDeclaration {
 
     private volatile @Nullable Response response;
     private volatile @Nullable NodeCondition condition;
+    private volatile boolean isRepeated;
 
     /** Used only by the thread that calls {@link #check}. */
     private int differingChecks;
@@ -71,13 +74,14 @@ final class ActiveDeclaration {
             String source,
             GridClient client,
             Audit.Sink audit,
+            Supplier<List<String>> connected,
             long timeoutNanos) {
         this.object = object;
         this.declaration = declaration;
         this.source = source;
         this.client = client;
-        this.lookup = new RecordedSettings.Lookup(client, object instanceof DeclaredObject.OfMap, object.name());
         this.audit = audit;
+        this.connected = connected;
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -127,54 +131,78 @@ final class ActiveDeclaration {
         }
         int level = client.level();
         Object cluster = clusterOf(client.state());
-        if (level >= FeatureLevel.DECLARATIONS) {
-            return write(object.declaring(declaration), new Response(cluster, level, 0, null, ""));
-        }
-        return client.read(lookup.settingsQuery(), timeoutNanos).thenCompose(read -> {
-            if (read.isUnknownName()) {
-                return CompletableFuture.completedFuture(false);
-            }
-            Action adding = object.adding(read.answer(), client.state());
-            Response accepted = new Response(cluster, level, read.index(), null, "");
-            if (adding != null) {
-                return write(SupportedSettings.of(client, adding), accepted);
-            }
-            response = accepted;
+        if (level < FeatureLevel.SAFE_DECLARATIONS
+                && !declaration.isComplete()
+                && declaration.keys().isEmpty()) {
+            response = new Response(cluster, level, 0, "", false); // that level resets no limit
             return CompletableFuture.completedFuture(true);
-        });
-    }
-
-    private CompletableFuture<Boolean> write(Action action, Response accepted) {
+        }
+        Action action = action(level);
         try {
             client.selectors().check(action);
         } catch (ConfigurationException e) {
-            refuse(action, accepted, String.valueOf(e.getMessage()));
+            respond(new Response(cluster, level, 0, String.valueOf(e.getMessage()), true));
             return CompletableFuture.completedFuture(false);
         }
-        return client.write(action, timeoutNanos).thenApply(written -> {
-            if (written.result() instanceof Result.Failed failed) {
-                if (failed.reason() != Result.Reason.UNKNOWN_NAME) { // otherwise it waits for its object
-                    refuse(action, accepted, failed.message());
-                }
-                return false;
-            }
-            client.selectors().executed(action);
-            long index = accepted.index();
-            if (written.result() instanceof Result.Declared declared) {
-                index = declared.index();
-                if (!declared.changes().isEmpty()) {
-                    audit(true, "changed " + declared.changes());
-                }
-            }
-            response = new Response(accepted.cluster(), accepted.level(), index, null, "");
-            return true;
-        });
+        return client.write(action, timeoutNanos)
+                .thenApply(GridClient.WriteResult::result)
+                .exceptionallyCompose(ActiveDeclaration::asRefusal)
+                .thenApply(result -> {
+                    if (result instanceof Result.Declared declared) {
+                        client.selectors().executed(action);
+                        describe(declared);
+                        respond(new Response(
+                                cluster, level, declared.index(), declared.refused(), declared.isPartial()));
+                        return true;
+                    }
+                    if (result instanceof Result.Failed failed
+                            && failed.reason() != Result.Reason.UNKNOWN_NAME) { // otherwise it waits for its object
+                        respond(new Response(cluster, level, 0, failed.message(), true));
+                    }
+                    return false;
+                });
     }
 
-    private void refuse(Action action, Response attempt, String reason) {
-        response = new Response(attempt.cluster(), attempt.level(), 0, action, reason);
-        if (client.warnings().isNew(source + object + declaration)) {
-            audit(false, reason);
+    /** The handle must keep working if the leader has no memory for an edit [Q33]. */
+    private static CompletableFuture<Result> asRefusal(Throwable error) {
+        return error.getCause() instanceof StorageFullException full
+                ? CompletableFuture.completedFuture(
+                        new Result.Failed(Result.Reason.STORAGE_FULL, String.valueOf(full.getMessage())))
+                : CompletableFuture.failedFuture(error);
+    }
+
+    private Action action(int level) {
+        if (level < FeatureLevel.SAFE_DECLARATIONS) {
+            return object.declaring(declaration);
+        }
+        Set<String> running = new TreeSet<>(connected.get());
+        running.add(client.node().toString());
+        GridState state = client.state();
+        Configuration configuration = state == null ? null : state.configuration();
+        if (configuration != null && !isRepeated) { // a node that has just started may still be connecting to them
+            configuration.allVoters().forEach(voter -> running.add(voter.node().value()));
+        }
+        return object.declaring(declaration.withRunning(List.copyOf(running)));
+    }
+
+    private void describe(Result.Declared declared) {
+        if (!declared.changes().isEmpty()) {
+            audit(true, "changed " + declared.changes());
+        }
+        if (!declared.deferred().isEmpty() && client.warnings().isNew(source + object + " deferred")) {
+            LOG.warn(
+                    "{}",
+                    Printable.of(source + " does not change " + object.kind() + " " + Names.unqualified(object.name())
+                            + " yet: " + declared.deferred() + ". Edit that source too, or run ngrid:" + object.kind()
+                            + "-set"));
+        }
+    }
+
+    private void respond(Response received) {
+        isRepeated = true;
+        response = received;
+        if (!received.refusal().isEmpty() && client.warnings().isNew(source + object + declaration)) {
+            audit(false, received.refusal());
         }
     }
 
@@ -197,17 +225,20 @@ final class ActiveDeclaration {
     void check(GridState state) {
         long created = object.created(state);
         Response last = response;
+        boolean differs = false;
         if (created == 0 || last == null || state.appliedIndex() < last.index()) {
             report(null);
         } else {
             SettingsDiff differences = object.differences(declaration.keys(), state);
-            if (last.refused() != null) {
-                report(source + " is refused and will be retried: " + last.reason());
+            differs = last.isPartial() || !differences.isEmpty();
+            if (!last.refusal().isEmpty()) {
+                report(source + " is refused and will be retried: " + last.refusal());
             } else {
                 report(differences.isEmpty() ? null : source + " differs from the cluster's settings: " + differences);
             }
         }
-        boolean isDue = created > 0 && (last == null || isOutdated(last, created, state));
+        boolean isDue = created > 0
+                && (last == null || isOutdated(last, created, state) || (differs && canProgress(last, state)));
         if (isDue && becomePending(last)) {
             var _ = sendIfPending(); // the next check repeats it after a failure
         }
@@ -222,15 +253,18 @@ final class ActiveDeclaration {
         return true;
     }
 
-    private boolean isOutdated(Response last, long created, GridState state) {
-        if (!Objects.equals(last.cluster(), clusterOf(state)) || last.level() < state.level()) {
-            return true;
-        }
-        Action refused = last.refused();
-        // The local replica shows when a retry can succeed, so a lasting refusal writes nothing to the log.
-        return refused == null
-                ? last.index() > 0 && created > last.index()
-                : !(new DryRun(state).execute(refused) instanceof Result.Failed);
+    private static boolean isOutdated(Response last, long created, GridState state) {
+        return !Objects.equals(last.cluster(), clusterOf(state))
+                || last.level() < state.level()
+                || (last.index() > 0 && created > last.index());
+    }
+
+    /** The local replica shows when a repetition has an effect, so a lasting refusal or difference writes nothing to the log. */
+    private boolean canProgress(Response last, GridState state) {
+        return new DryRun(state).execute(action(state.level())) instanceof Result.Declared result
+                && (!result.changes().isEmpty()
+                        || (last.isPartial() && !result.isPartial())
+                        || last.refusal().isEmpty() != result.refused().isEmpty());
     }
 
     private void report(@Nullable String problem) {

@@ -71,8 +71,7 @@ public final class CatalogClient {
                     + " topic: choose another name, or make it a subscription with ngrid:queue-set --topic "
                     + to.topic() + " " + existing.name());
         }
-        boolean setsFilter =
-                to.filter() != null && (from.topic() == null || client.level() < FeatureLevel.DECLARATIONS);
+        boolean setsFilter = to.filter() != null && from.topic() == null;
         QueueSettings changed =
                 existing.with(from.withTopic(to.topic()).withFilter(setsFilter ? to.filter() : from.filter()));
         Action change = new CatalogAction.DefineQueue(changed, true);
@@ -84,8 +83,8 @@ public final class CatalogClient {
     }
 
     /**
-     * Subscribes for a program, whose filter is a declaration [Q57]. A program that replaces the filter that it has declared in this run, and that
-     * is in effect, changes it on purpose, so that call is a command.
+     * Subscribes for a program, whose filter is a declaration [Q57]. Feature level 15 takes a filter that the program has had before for a
+     * repetition. There, a call that replaces the program's filter in effect is therefore a command.
      *
      * @param bundle empty in plain Java
      */
@@ -100,7 +99,9 @@ public final class CatalogClient {
                     client, 0, remaining -> client.declarations().send(queue), timeoutNanos);
             client.selectors().awaitKnown(new CatalogAction.CreateQueue(filtered), timeoutNanos);
         }
-        QueueSettings stored = previous == null ? null : settings(requested.name());
+        QueueSettings stored = previous == null || client.level() >= FeatureLevel.SAFE_DECLARATIONS
+                ? null
+                : settings(requested.name());
         if (previous != null
                 && stored != null
                 && Objects.equals(

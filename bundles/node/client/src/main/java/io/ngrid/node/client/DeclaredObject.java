@@ -4,8 +4,6 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
-import io.ngrid.node.command.Answer;
-import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.state.GridState;
@@ -18,7 +16,6 @@ import io.ngrid.spi.settings.SettingsDiff;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.Topics;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The declared settings of a queue, topic or map, and what differs between those kinds. */
 sealed interface DeclaredObject {
@@ -31,15 +28,12 @@ sealed interface DeclaredObject {
     /** The keys that these settings declare if a program passes them. */
     List<String> keysOfProgram();
 
-    Action declaring(Declaration declaration);
+    /** Whether a declaration can give it a setting that drops data. */
+    default boolean canHaveLimits() {
+        return !Names.isTopic(name()) && !Names.isTemporary(name());
+    }
 
-    /**
-     * Returns the creation that adds the values that the object lacks, or null if it lacks none. It replaces a declaration below feature level 15.
-     *
-     * @param answer the answer to {@link RecordedSettings.Lookup#settingsQuery}
-     */
-    @Nullable
-    Action adding(Answer answer, @Nullable GridState local);
+    Action declaring(Declaration declaration);
 
     /** The index at which the object was created; 0 if it does not exist. */
     long created(GridState state);
@@ -86,19 +80,6 @@ sealed interface DeclaredObject {
         }
 
         @Override
-        public @Nullable Action adding(Answer answer, @Nullable GridState local) {
-            QueueSettings existing = ((Answer.Queue) answer).settings();
-            QueueSettings opening = Opening.of(settings, existing);
-            QueueSettings added = opening;
-            for (Setting<QueueSettings, ?> setting : Settings.QUEUE.optional()) {
-                if (setting.role() == Role.OPTIONAL && setting.get(existing) == null) {
-                    added = setting.with(added, setting.get(settings));
-                }
-            }
-            return added.equals(opening) ? null : new CatalogAction.CreateQueue(added);
-        }
-
-        @Override
         public long created(GridState state) {
             QueueState queue = state.queue(name());
             return queue == null ? 0 : queue.created();
@@ -136,12 +117,6 @@ sealed interface DeclaredObject {
         @Override
         public Action declaring(Declaration declaration) {
             return new DeclarationAction.DeclareMap(settings, declaration);
-        }
-
-        @Override
-        public @Nullable Action adding(Answer answer, @Nullable GridState local) {
-            Action creation = new CatalogAction.CreateMap(settings);
-            return local != null && local.hasCreated(creation) ? null : creation;
         }
 
         @Override

@@ -6,7 +6,7 @@ import io.ngrid.api.TopicSettings;
 import io.ngrid.api.consumer.SettingsDeclaration;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.state.CatalogLimit;
-import io.ngrid.node.state.DeclarationRules;
+import io.ngrid.node.state.DeclarationHistory;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.finding.NodeCondition;
@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public final class NodeDeclarations {
         }
     }
 
-    private record Started(Audit.Sink audit, long timeoutNanos, TaskTimer timer) {}
+    private record Started(Audit.Sink audit, Supplier<List<String>> connected, long timeoutNanos, TaskTimer timer) {}
 
     private final GridClient client;
 
@@ -55,9 +56,14 @@ public final class NodeDeclarations {
         this.client = client;
     }
 
-    /** Must precede the first declaration. */
-    public synchronized void start(Audit.Sink audit, long timeoutNanos) {
-        started = new Started(audit, timeoutNanos, new TaskTimer("ngrid-" + client.node() + "-declarations"));
+    /**
+     * Must precede the first declaration.
+     *
+     * @param connected the IDs of the other nodes that this one is connected to
+     */
+    public synchronized void start(Audit.Sink audit, Supplier<List<String>> connected, long timeoutNanos) {
+        started =
+                new Started(audit, connected, timeoutNanos, new TaskTimer("ngrid-" + client.node() + "-declarations"));
     }
 
     /** See {@link io.ngrid.api.consumer.BundleAware#declare}. */
@@ -80,14 +86,14 @@ public final class NodeDeclarations {
     }
 
     /**
-     * Declares the settings with which a program opens a queue, topic or map.
+     * Declares the settings with which a program opens a queue, topic or map. Even the defaults are a declaration, because they can end a limit.
      *
      * @param bundle empty in plain Java
      */
     public void declareOpened(Object settings, String bundle) {
         DeclaredObject object = objectOf(settings);
         List<String> keys = object.keysOfProgram();
-        if (!keys.isEmpty()) {
+        if (!keys.isEmpty() || object.canHaveLimits()) {
             String program = program(bundle);
             var _ = add(object, new Declaration(onThisNode(program), run(program), keys), program);
         }
@@ -122,7 +128,7 @@ public final class NodeDeclarations {
     }
 
     private String onThisNode(String declarer) {
-        return client.node() + " " + declarer;
+        return Declaration.declarer(client.node().toString(), declarer);
     }
 
     private synchronized UUID run(String program) {
@@ -152,9 +158,9 @@ public final class NodeDeclarations {
             }
         }
         Started with = started();
-        ActiveDeclaration added =
-                new ActiveDeclaration(object, declaration, source, client, with.audit(), with.timeoutNanos());
-        if (own.size() >= (declaration.isComplete() ? 1 : DeclarationRules.MAX_VALUES)) {
+        ActiveDeclaration added = new ActiveDeclaration(
+                object, declaration, source, client, with.audit(), with.connected(), with.timeoutNanos());
+        if (own.size() >= (declaration.isComplete() ? 1 : DeclarationHistory.MAX_VALUES)) {
             added.replace(own.getFirst());
             all.remove(own.getFirst());
         }

@@ -87,11 +87,14 @@ public final class ActionCodec {
         RETURN_POLLED(89, ReplayLevels.RETURNED_POLLS, ALONE),
         NACK_WITH_TRACE(90, ReplayLevels.STACK_TRACES, BATCHABLE),
         REJECT_WITH_TRACE(91, ReplayLevels.STACK_TRACES, BATCHABLE),
-        DECLARE_QUEUE(92, FeatureLevel.DECLARATIONS, ALONE),
-        DECLARE_MAP(93, FeatureLevel.DECLARATIONS, ALONE),
-        RETURN_REST(94, FeatureLevel.KEPT_PLACES, ALONE),
-        RESTORE_DECLARATIONS(95, FeatureLevel.DECLARATIONS, ALONE),
-        RELEASE(96, FeatureLevel.FAIR_QUEUES, BATCHABLE);
+        DECLARE_QUEUE(92, ReplayLevels.DECLARATIONS, ALONE),
+        DECLARE_MAP(93, ReplayLevels.DECLARATIONS, ALONE),
+        RETURN_REST(94, ReplayLevels.KEPT_PLACES, ALONE),
+        RESTORE_DECLARATIONS(95, ReplayLevels.DECLARATIONS, ALONE),
+        RELEASE(96, ReplayLevels.FAIR_QUEUES, BATCHABLE),
+        RAISE_NUMBERS(97, FeatureLevel.RAISED_SEQUENCES, ALONE),
+        DECLARE_QUEUE_WITH_NODES(98, FeatureLevel.SAFE_DECLARATIONS, ALONE),
+        DECLARE_MAP_WITH_NODES(99, FeatureLevel.SAFE_DECLARATIONS, ALONE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -221,6 +224,7 @@ public final class ActionCodec {
             case RENEW_LOCK -> new LockAction.Renew(in.string(), in.varint(), in.varint());
             case RELEASE_LOCK -> new LockAction.Release(in.string(), in.varint());
             case CHECK_LOCK -> new LockAction.Check(in.string(), in.varint());
+            case RAISE_NUMBERS -> new RestoreAction.RaiseNumbers(in.varint());
             case RAISE_TOKENS -> new LockAction.RaiseTokens(in.varint());
             case BREAK_LOCK -> new LockAction.Break(in.string(), in.varint());
             case RECEIVE_CHOSEN -> {
@@ -246,10 +250,12 @@ public final class ActionCodec {
                 new CatalogAction.CreateSubscription(
                         SettingsCodec.readExtendedQueue(in), in.bool() ? SettingsCodec.readProvenance(in) : null);
             case DELETE_SUBSCRIPTION -> new CatalogAction.DeleteSubscription(in.string(), in.varint());
-            case DECLARE_QUEUE ->
-                new DeclarationAction.DeclareQueue(SettingsCodec.readExtendedQueue(in), Declaration.read(in));
-            case DECLARE_MAP ->
-                new DeclarationAction.DeclareMap(SettingsCodec.readExtendedMap(in), Declaration.read(in));
+            case DECLARE_QUEUE, DECLARE_QUEUE_WITH_NODES ->
+                new DeclarationAction.DeclareQueue(
+                        SettingsCodec.readExtendedQueue(in), Declaration.read(in, opcode != Opcode.DECLARE_QUEUE));
+            case DECLARE_MAP, DECLARE_MAP_WITH_NODES ->
+                new DeclarationAction.DeclareMap(
+                        SettingsCodec.readExtendedMap(in), Declaration.read(in, opcode != Opcode.DECLARE_MAP));
             case RESTORE_DECLARATIONS ->
                 new DeclarationAction.Restore(in.bool(), in.string(), DeclarationRecord.read(in));
             case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));

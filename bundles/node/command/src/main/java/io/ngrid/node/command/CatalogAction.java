@@ -403,6 +403,8 @@ public sealed interface CatalogAction extends Action {
 
     /** Implemented by the state machine. */
     interface Handler {
+        Result execute(RestoreAction.RaiseNumbers action);
+
         Result execute(CreateQueue action);
 
         Result execute(CreateMap action);

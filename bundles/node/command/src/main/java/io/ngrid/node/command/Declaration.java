@@ -11,8 +11,32 @@ import org.jspecify.annotations.Nullable;
  * @param run identifies one run of a program, which can make several declarations. Null for any other source, whose declaration replaces
  *     its previous one
  * @param keys the keys of the declared settings
+ * @param running the nodes that its node is connected to, and that node itself. Empty below feature level 16
  */
-public record Declaration(String declarer, @Nullable UUID run, List<String> keys) {
+public record Declaration(String declarer, @Nullable UUID run, List<String> keys, List<String> running) {
+    public Declaration(String declarer, @Nullable UUID run, List<String> keys) {
+        this(declarer, run, keys, List.of());
+    }
+
+    /** The name of a source on a node. */
+    public static String declarer(String node, String source) {
+        return node + " " + source;
+    }
+
+    /** The node in the name of a source. */
+    public static String nodeOf(String declarer) {
+        return declarer.split(" ", 2)[0];
+    }
+
+    public Declaration withRunning(List<String> nodes) {
+        return new Declaration(declarer, run, keys, nodes);
+    }
+
+    /** Whether it is a program's call of {@code subscribe}, which states nothing about any other setting. */
+    public boolean isOfSubscribe() {
+        return !isComplete() && keys.equals(List.of("filter"));
+    }
+
     /** Whether a key that it omits counts as deleted. */
     public boolean isComplete() {
         return run == null;
@@ -22,10 +46,18 @@ public record Declaration(String declarer, @Nullable UUID run, List<String> keys
         out.string(declarer);
         writeRun(out, run);
         out.strings(keys);
+        if (!running.isEmpty()) {
+            out.strings(running);
+        }
     }
 
-    static Declaration read(ByteReader in) {
-        return new Declaration(in.string(), readRun(in), in.strings());
+    static Declaration read(ByteReader in, boolean hasRunning) {
+        Declaration read =
+                new Declaration(in.string(), readRun(in), in.strings(), hasRunning ? in.strings() : List.of());
+        if (hasRunning && read.running.isEmpty()) {
+            throw new IllegalArgumentException("a declaration without a running node");
+        }
+        return read;
     }
 
     static void writeRun(ByteWriter out, @Nullable UUID run) {

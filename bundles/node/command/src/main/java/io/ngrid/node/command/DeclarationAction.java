@@ -17,7 +17,7 @@ public sealed interface DeclarationAction extends Action {
         return Footprint.NONE;
     }
 
-    /** Declares settings of a queue or topic. Returns {@link Result.Declared}, or {@link Result.Failed} if its edits are refused, which changes only the record. */
+    /** Declares settings of a queue or topic. Returns {@link Result.Declared}. At feature level 15, a refused edit returns {@link Result.Failed}, and changes only the record. */
     record DeclareQueue(QueueSettings settings, Declaration declaration) implements DeclarationAction {
         public DeclareQueue {
             settings = Settings.normalized(settings);
@@ -25,7 +25,7 @@ public sealed interface DeclarationAction extends Action {
 
         @Override
         public Opcode opcode() {
-            return Opcode.DECLARE_QUEUE;
+            return declaration.running().isEmpty() ? Opcode.DECLARE_QUEUE : Opcode.DECLARE_QUEUE_WITH_NODES;
         }
 
         @Override
@@ -44,7 +44,7 @@ public sealed interface DeclarationAction extends Action {
     record DeclareMap(MapSettings settings, Declaration declaration) implements DeclarationAction {
         @Override
         public Opcode opcode() {
-            return Opcode.DECLARE_MAP;
+            return declaration.running().isEmpty() ? Opcode.DECLARE_MAP : Opcode.DECLARE_MAP_WITH_NODES;
         }
 
         @Override

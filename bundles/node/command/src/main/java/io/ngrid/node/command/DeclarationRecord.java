@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import static java.util.Collections.emptyMap;
 
+import io.ngrid.spi.ReplayLevels;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
     /**
      * The history of one key.
      *
-     * @param commanded whether a command has changed it
+     * @param commanded whether a command has changed it. From feature level 16, an edit that changes the value clears this
      * @param applied the declared value that was applied last; null if none has been
      * @param known the values that were declared most recently, the latest one last
      */
@@ -40,7 +41,7 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
      * @param run see {@link Declaration#run}
      * @param isFirstRun whether the record has no earlier run of this source
      * @param previous the values of the last earlier run that has declared the key
-     * @param refused the edits that the cluster has refused, and that a retry can still apply
+     * @param refused the edits that the cluster has refused or deferred, and that a retry can still apply
      */
     public record Declarer(
             String name,
@@ -53,6 +54,23 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
             current = sorted(current);
             previous = sorted(previous);
             refused = sorted(refused);
+        }
+
+        public List<String> current(String key) {
+            return current.getOrDefault(key, List.of());
+        }
+
+        public List<String> previous(String key) {
+            return previous.getOrDefault(key, List.of());
+        }
+
+        /** The values of a key in the last run that has declared it, whether they have applied or not. */
+        public List<String> latest(String key) {
+            String waiting = refused.get(key);
+            if (waiting != null && (run == null || !current.containsKey(key))) {
+                return List.of(waiting);
+            }
+            return current.getOrDefault(key, previous(key));
         }
     }
 
@@ -70,9 +88,40 @@ public record DeclarationRecord(int unrecordedBelow, Map<String, History> keys, 
         return keys.getOrDefault(key, History.NONE);
     }
 
+    /** The estimated heap that it retains [Q33]. */
+    public long memoryBytes() {
+        long bytes = keys.isEmpty() && declarers.isEmpty() ? 0 : 200;
+        for (History history : keys.values()) {
+            bytes += 200 + memoryBytes(history.known());
+        }
+        for (Declarer declarer : declarers) {
+            bytes += 150 + declarer.name().length() + 250L * declarer.refused().size();
+            for (Map<String, List<String>> run : List.of(declarer.current(), declarer.previous())) {
+                bytes += run.isEmpty() ? 0 : 80;
+                for (List<String> values : run.values()) {
+                    bytes += 120 + memoryBytes(values);
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private static long memoryBytes(List<String> values) {
+        return values.stream().mapToLong(value -> 48 + value.length()).sum();
+    }
+
     /** The same record for an object that has existed at a feature level without records. */
     public DeclarationRecord unrecordedAt(int level) {
         return new DeclarationRecord(level + 1, keys, declarers);
+    }
+
+    /**
+     * The record of an object that a restore has created. Data from before the first records has none, and any of its values may be an operator's.
+     *
+     * @param level the feature level of the saved data
+     */
+    public static DeclarationRecord restored(int level, DeclarationRecord saved, DeclarationRecord created) {
+        return level < ReplayLevels.DECLARATIONS ? created.unrecordedAt(level) : saved;
     }
 
     public void write(ByteWriter out) {

@@ -140,6 +140,34 @@ public sealed interface RestoreAction extends Action {
         }
     }
 
+    /** Makes all later sequences at least as high as a floor, and all later fencing tokens higher [M11]. Returns {@link Result.Done}. */
+    record RaiseNumbers(long floor) implements RestoreAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RAISE_NUMBERS;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.varint(floor);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
+        }
+    }
+
     /** Throws an {@link IllegalArgumentException} unless a value is within an inclusive range. */
     static void checkRange(String name, long value, long min, long max) {
         if (value < min || value > max) {

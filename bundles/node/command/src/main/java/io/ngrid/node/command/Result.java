@@ -59,8 +59,19 @@ public sealed interface Result {
      *
      * @param index the index of its entry
      * @param changes describes the settings that it has changed, for display only; empty if there are none
+     * @param refused why some of its edits cannot apply yet, for display only; empty if there are none
+     * @param deferred why some wait for other sources, likewise
      */
-    record Declared(long index, String changes) implements Result {}
+    record Declared(long index, String changes, String refused, String deferred) implements Result {
+        public Declared(long index, String changes) {
+            this(index, changes, "", "");
+        }
+
+        /** Whether a repetition may apply further edits later. */
+        public boolean isPartial() {
+            return !refused.isEmpty() || !deferred.isEmpty();
+        }
+    }
 
     /** Whether the operation took effect. */
     record Flag(boolean value) implements Result {}

@@ -21,6 +21,7 @@ public final class ResultCodec {
     private static final int POLLED_WITH_KEYS = 15;
     private static final int POLLED_WITH_OPTIONS = 16;
     private static final int DECLARED = 17;
+    private static final int PARTLY_DECLARED = 18;
 
     // How the queue's TTL applies to a polled element, unless it counts from the offer.
     private static final int TTL_EXEMPT = 1;
@@ -126,9 +127,13 @@ public final class ResultCodec {
             out.varint(touched.missed().size());
             touched.missed().forEach(out::varint);
         } else if (result instanceof Result.Declared declared) {
-            out.u8(DECLARED);
+            out.u8(declared.isPartial() ? PARTLY_DECLARED : DECLARED);
             out.varint(declared.index());
             out.message(declared.changes());
+            if (declared.isPartial()) {
+                out.message(declared.refused());
+                out.message(declared.deferred());
+            }
         } else if (result instanceof Result.Done) {
             out.u8(DONE);
         } else {
@@ -159,6 +164,7 @@ public final class ResultCodec {
             case LOCKED -> new Result.Locked(in.varint(), in.varint());
             case TOUCHED -> new Result.Touched(in.list(in.varint(), ByteReader::integer));
             case DECLARED -> new Result.Declared(in.varint(), in.string());
+            case PARTLY_DECLARED -> new Result.Declared(in.varint(), in.string(), in.string(), in.string());
             case FAILED -> new Result.Failed(reason(in), in.string());
             default -> throw new IllegalArgumentException("unknown result code " + code);
         };

@@ -107,7 +107,7 @@ public final class Samples {
     }
 
     private Declaration declaration() {
-        return new Declaration(text(), random.nextBoolean() ? null : uuid(), list(this::text));
+        return new Declaration(text(), random.nextBoolean() ? null : uuid(), list(this::text), list(this::text));
     }
 
     private Action delivery() {
@@ -227,7 +227,7 @@ public final class Samples {
 
     public Result result() {
         return switch (random.nextInt(15)) {
-            case 14 -> new Result.Declared(number(), text());
+            case 14 -> new Result.Declared(number(), text(), text(), text());
             case 12 -> new Result.Touched(list(() -> random.nextInt(200_000)));
             case 13 -> new Result.OfferedEach(list(() -> new Result.Offered(pick(Result.Verdict.values()), number())));
             case 10 -> new Result.Offered(pick(Result.Verdict.values()), number());

@@ -106,17 +106,14 @@ final class BackupDirectory {
     /**
      * Adds a backup, which gets its name only after its verification.
      *
-     * @param site null to record none
      * @param writer receives a path that does not exist
      */
-    Entry add(long nowMillis, @Nullable BackupSite site, Consumer<Path> writer) throws IOException {
+    Entry add(long nowMillis, BackupSite site, Consumer<Path> writer) throws IOException {
         Path path = root.resolve(PREFIX + TIME.format(Instant.ofEpochMilli(nowMillis)) + suffix);
         Path partial = path.resolveSibling(name(path) + PARTIAL);
         writer.accept(partial);
         try {
-            if (site != null) {
-                site.write(partial);
-            }
+            site.write(partial);
             verify(partial);
             Files.move(partial, path);
         } finally {

@@ -348,7 +348,8 @@ public final class Backups {
             IntactData data = Salvage.forRestore(grid, selection, progress::report);
             List<String> skipped = new ArrayList<>();
             IntactData merged = DeadLetterMerge.apply(data, currentState(), this::elements, progress, skipped::add);
-            String loaded = load(append, true, progress, merged::streamTo) + appended(skipped);
+            String loaded = load(append, true, data.queues().state().highestNumber(), progress, merged::streamTo)
+                    + appended(skipped);
             return data.lossSummary()
                     .map(summary -> "DAMAGED, " + summary + "; " + loaded)
                     .orElse(loaded);
@@ -371,20 +372,27 @@ public final class Backups {
      */
     public String importLines(Path file, boolean append, Consumer<String> listener) {
         Path absolute = UserPaths.check(file).toAbsolutePath().normalize();
-        return load(append, false, new ProgressReporter(listener), to -> JsonLinesReader.readInto(absolute, to));
+        return load(append, false, 0, new ProgressReporter(listener), to -> JsonLinesReader.readInto(absolute, to));
     }
 
     /**
      * A dry run comes first, so that invalid input or a limit is reported before anything changes.
      *
      * @param merges whether the source omits the dead letters that the cluster has
+     * @param highestNumber the highest sequence that the source is known to have issued
      */
-    private String load(boolean append, boolean merges, ProgressReporter progress, Consumer<ContentSink> source) {
+    private String load(
+            boolean append,
+            boolean merges,
+            long highestNumber,
+            ProgressReporter progress,
+            Consumer<ContentSink> source) {
         Existing allowed = append ? Existing.ANYTHING : merges ? Existing.DEAD_LETTERS : Existing.NOTHING;
         dryRun(allowed, progress, source);
         ClusterLoader load =
                 new ClusterLoader(currentState(), RestoreTarget.cluster(client, progress), budget(), allowed, progress);
         try {
+            load.raiseNumbers(highestNumber, Instant.now());
             source.accept(load);
         } catch (RuntimeException e) {
             throw new IllegalStateException(

@@ -69,8 +69,8 @@ public final class ClusterBootstrap {
         int level = Math.max(old.level(), FeatureLevel.OLDEST_SERVED); // [U2]
         Configuration configuration = new Configuration(cluster, List.of(new Member(node, storageId)), 0, level);
         // Use a new epoch, because the old cluster never had this state.
-        LogPosition position =
-                new LogPosition(Math.max(epoch, old.appliedEpoch()) + 1, NumberFloor.choose(old, Instant.now()));
+        LogPosition position = new LogPosition(
+                Math.max(epoch, old.appliedEpoch()) + 1, NumberFloor.choose(old.highestNumber(), Instant.now()));
         GridState state = old.inNewCluster(position, configuration);
         Map<Long, Consumer<SavedState.BodySink>> bodies = new TreeMap<>();
         for (QueueState queue : state.queues().values()) {

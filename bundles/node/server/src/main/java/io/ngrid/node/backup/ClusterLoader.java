@@ -35,6 +35,7 @@ import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Schedules;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -130,6 +131,19 @@ final class ClusterLoader implements ContentSink {
     /** The differences between the result and the source. */
     List<String> notes() {
         return notes;
+    }
+
+    /** Must precede the data. The source may have issued further numbers after it was saved, also in queues that the data lacks [M11]. */
+    void raiseNumbers(long highestOfSource, Instant now) {
+        section = "sequences and fencing tokens";
+        long floor = NumberFloor.choose(Math.max(highestOfSource, before.highestNumber()), now);
+        if (before.level() >= FeatureLevel.RAISED_SEQUENCES) {
+            execute(new RestoreAction.RaiseNumbers(floor));
+        } else {
+            execute(new LockAction.RaiseTokens(floor));
+            notes.add("below feature level " + FeatureLevel.RAISED_SEQUENCES
+                    + ", the queues can repeat the sequences of the source, so cancel no element by an old sequence");
+        }
     }
 
     @Override
@@ -266,24 +280,16 @@ final class ClusterLoader implements ContentSink {
         if (existing == null) {
             restoreDeclarations(true, next.level(), next.declarations());
         }
-        if (next.entries() == 0 && marksMaps()) {
+        if (next.entries() == 0) { // marks it as loaded [L3]
             execute(new RestoreAction.PutEntries(name, List.of()));
         }
     }
 
-    /** Whether {@link RestoreAction.PutEntries} records that its map was loaded [L3]. */
-    private boolean marksMaps() {
-        return before.level() >= FeatureLevel.LOADED_MAPS;
-    }
-
-    /** Gives a new object its saved record. Data of an earlier feature level has none, and any of its values may be an operator's [Q57]. */
+    /** Gives a new object its saved record [Q57]. */
     private void restoreDeclarations(boolean isMap, int level, DeclarationRecord saved) {
-        if (before.level() < FeatureLevel.DECLARATIONS) {
-            return;
-        }
         DeclarationRecords records = catalog.state().declarations();
         DeclarationRecord created = isMap ? records.ofMap(name) : records.ofQueue(name);
-        DeclarationRecord record = level < FeatureLevel.DECLARATIONS ? created.unrecordedAt(level) : saved;
+        DeclarationRecord record = DeclarationRecord.restored(level, saved, created);
         if (!record.equals(created)) {
             execute(new DeclarationAction.Restore(isMap, name, record));
         }

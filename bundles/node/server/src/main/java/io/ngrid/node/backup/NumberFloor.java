@@ -20,8 +20,8 @@ final class NumberFloor {
 
     private NumberFloor() {}
 
-    static long choose(GridState saved, Instant now) {
-        long highest = saved.highestNumber();
+    /** @param highest see {@link GridState#highestNumber} */
+    static long choose(long highest, Instant now) {
         long micros = TimeUnit.MICROSECONDS.convert(Duration.between(ORIGIN, now));
         return micros > highest && micros <= MAX_MICROS ? micros : highest + FALLBACK_JUMP;
     }

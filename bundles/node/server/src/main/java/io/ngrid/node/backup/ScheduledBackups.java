@@ -10,7 +10,6 @@ import io.ngrid.node.backup.BackupDirectory.Entry;
 import io.ngrid.node.schedule.CronFields;
 import io.ngrid.node.schedule.Occurrences;
 import io.ngrid.node.settings.NodeSettings;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.storage.StorageFactory;
@@ -223,10 +222,7 @@ public final class ScheduledBackups implements AutoCloseable {
         } catch (IOException e) { // must not prevent the backup
             undeleted = e;
         }
-        Entry added = directory.add(
-                clock.millis(),
-                host.featureLevel() >= FeatureLevel.BACKUP_SITES ? site : null,
-                backups::writeUnattended);
+        Entry added = directory.add(clock.millis(), site, backups::writeUnattended);
         failure = null;
         damaged.clear();
         try {

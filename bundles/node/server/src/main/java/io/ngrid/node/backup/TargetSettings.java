@@ -123,9 +123,9 @@ final class TargetSettings {
         return new CatalogAction.CreateMap(result.withClasses(saved.keyClasses(), saved.valueClasses()));
     }
 
-    /** With records of declarations, a creation does not add a value that may have been removed, whereas a restore is a command [Q57]. */
-    private boolean isChange(Object current, Object result) {
-        return clusterLevel >= FeatureLevel.DECLARATIONS && !result.equals(current);
+    /** A creation does not add a value that may have been removed, whereas a restore is a command [Q57]. */
+    private static boolean isChange(Object current, Object result) {
+        return !result.equals(current);
     }
 
     private <S> void compare(String subject, List<Setting<S, ?>> settings, S current, S saved) {

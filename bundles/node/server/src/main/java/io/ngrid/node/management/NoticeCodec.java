@@ -11,7 +11,6 @@ import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.Impairments;
-import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -241,7 +240,6 @@ final class NoticeCodec {
         return in.list(in.varint(), ByteReader::string);
     }
 
-    /** Release 1.11.0 omits the last fields while they have their defaults. */
     private static Notice.Report report(ByteReader in) {
         long digest = in.fixed();
         String node = in.string();
@@ -259,10 +257,8 @@ final class NoticeCodec {
                 in.varint(),
                 each -> new ConsumerReport(
                         each.string(), node, each.string(), each.varint(), latency(each), 0, 0, -1, 0));
-        List<OverdueSingleton> overdue = in.list(
-                in.remaining() == 0 ? 0 : in.varint(), each -> new OverdueSingleton(each.string(), each.varint()));
-        List<ConsumerReport> counted = in.remaining() == 0 ? consumers : withRemoteCounts(consumers, in);
-        boolean details = in.remaining() > 0;
+        List<OverdueSingleton> overdue =
+                in.list(in.varint(), each -> new OverdueSingleton(each.string(), each.varint()));
         return new Notice.Report(
                 new NodeReport(
                         node,
@@ -277,16 +273,16 @@ final class NoticeCodec {
                         freeBytes,
                         totalBytes,
                         expiryMillis,
-                        details ? withHeld(counted, in) : counted,
+                        withHeld(withRemoteCounts(consumers, in), in),
                         overdue,
-                        details ? problems(in) : List.of(),
-                        in.remaining() == 0 ? "" : in.string(),
-                        in.remaining() == 0 ? NodeReport.NO_UPGRADE : in.varint(),
-                        in.remaining() == 0 ? Impairments.NONE : impairments(in),
-                        in.remaining() == 0 ? Integrity.NONE : DamageCodec.integrity(in),
-                        in.remaining() == 0 ? List.of() : DamageCodec.keptFiles(in),
-                        in.remaining() == 0 ? BackupStatus.OFF : backups(in)),
-                in.list(in.remaining() == 0 ? 0 : in.varint(), NoticeCodec::condition),
+                        problems(in),
+                        in.string(),
+                        in.varint(),
+                        impairments(in),
+                        DamageCodec.integrity(in),
+                        DamageCodec.keptFiles(in),
+                        backups(in)),
+                in.list(in.varint(), NoticeCodec::condition),
                 digest);
     }
 

@@ -188,9 +188,12 @@ class ClusterLoaderTest {
                     OfferOptions.NONE.withHeader("region", "eu").withPriority(0).withTimeToLive(Duration.ofHours(2)));
             assertThat(temporary.queue()).hasSize(1);
 
-            assertThat(exported().lines().map(line -> line.replaceAll("'(ttl|age|declarations)':'[^']+'", "$1")))
+            assertThat(exported()
+                            .lines()
+                            .map(line -> line.replaceAll("'(ttl|age|declarations|lastToken)':('[^']+'|\\d+)", "$1")))
                     .containsExactly(
                             "{'export':2,'queues':1,'topics':1,'maps':0,'producers':0}",
+                            "{lastToken}",
                             "{'queue':'t.s','codec':'string','fullPolicy':'reject','topic':'t','filter':'region=eu','level':"
                                     + FeatureLevel.LATEST + ",'elements':2,declarations}",
                             "{'queue':'t.s','element':'a'}",
@@ -288,14 +291,14 @@ class ClusterLoaderTest {
 
     @Test
     void loadRaisesTokensButNeitherLowersThemNorDropsTheTargetsHolders() throws IOException {
-        load("{'lastToken':500}\n" + QUEUE, false);
+        load("{'lastToken':4000000000000500}\n" + QUEUE, false);
         try (HeldLock lock = node.lock("l", Duration.ofHours(1)).tryAcquire().orElseThrow()) {
-            assertThat(lock.token()).isEqualTo(501);
+            assertThat(lock.token()).isEqualTo(4_000_000_000_000_501L);
             load("{'lastToken':7}\n", false);
             assertThat(node.atomically(lock.holding(), queue("q").offering("a")).isDone())
                     .isTrue();
         }
-        assertThat(exported().lines().skip(1)).startsWith("{'lastToken':501}");
+        assertThat(exported().lines().skip(1)).startsWith("{'lastToken':4000000000000501}");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
@@ -178,7 +179,13 @@ class StackTracesTest {
     void theLargestElementCanHaveTheLargestTrace() throws Exception {
         try (NGridNode node = start("node")) {
             importLetters(node, 1, "e".repeat(Action.MAX_BYTES));
-            assertThat(trace(node, "q", 1)).isEqualTo(LARGEST);
+            long sequence = queue(node)
+                    .admin()
+                    .list(ElementState.DEAD, 0, 1)
+                    .elements()
+                    .getFirst()
+                    .sequence();
+            assertThat(trace(node, "q", sequence)).isEqualTo(LARGEST);
         }
     }
 
@@ -205,7 +212,8 @@ class StackTracesTest {
                 SavedReasons saved = new SavedReasons(
                         new SavedBodies(files), List.of(letters), letters.nextReason(), e -> {}, window);
                 for (int i = window == 2 ? count - 3 : 1; i <= count; i++) {
-                    assertThat(saved.get(i, i)).isEqualTo(new FailureText(reasons.get(i - 1), LARGEST));
+                    assertThat(saved.get(letters.lowestSequence() + i - 1, i))
+                            .isEqualTo(new FailureText(reasons.get(i - 1), LARGEST));
                 }
             }
         }

@@ -32,8 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventLogTest {
-    /** The size of the report in {@link #noticesRoundTripAndRejectTruncation} without its optional fields. */
-    private static final int SHORT_REPORT_BYTES = 67;
 
     @Test
     void fileKeepsEntriesAndIgnoresCorruption(@TempDir Path directory) throws IOException {
@@ -74,24 +72,15 @@ class EventLogTest {
                 new Notice.Reply(4, false, "no"))) {
             byte[] body = NoticeCodec.encode(notice);
             assertThat(NoticeCodec.decode(body)).isEqualTo(notice);
-            // A report may end after its consumers, as those of release 1.11.0 do.
-            IntStream.range(0, notice instanceof Notice.Report ? SHORT_REPORT_BYTES : body.length)
+            IntStream.range(0, body.length)
                     .forEach(length -> assertThatThrownBy(() -> NoticeCodec.decode(Arrays.copyOf(body, length)))
                             .isInstanceOf(IllegalArgumentException.class));
         }
     }
 
-    @Test
-    void readsAReportThatEndsAfterTheConsumers() {
-        assertCompatible(
-                report(List.of()), "010000000000000001016e064c454144455200000000000000000000000000000000000000000000");
-    }
-
-    /** @param released the bytes of release 1.11.0, which omits the last fields while they have their defaults */
+    /** @param released how the bytes of the last release begin */
     private static void assertCompatible(Notice notice, String released) {
-        byte[] shortForm = HexFormat.of().parseHex(released);
-        assertThat(NoticeCodec.decode(shortForm)).isEqualTo(notice);
-        assertThat(NoticeCodec.encode(notice)).startsWith(shortForm);
+        assertThat(NoticeCodec.encode(notice)).startsWith(HexFormat.of().parseHex(released));
         assertThat(NoticeCodec.decode(NoticeCodec.encode(notice))).isEqualTo(notice);
     }
 

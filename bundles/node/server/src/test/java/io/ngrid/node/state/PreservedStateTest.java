@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -240,7 +241,9 @@ class PreservedStateTest {
             List<String> bodies = new ArrayList<>();
             files.bodies(
                     queue.created(),
-                    new TreeMap<>(Map.of(PreservedState.sequence(state, "redriven"), queue.offered())),
+                    new TreeMap<>(Map.of(
+                            PreservedState.sequence(state, "redriven"),
+                            PreservedState.skipped(queue) + queue.offered())),
                     (sequence, body) -> bodies.add(TestGrid.text(body)));
             assertThat(bodies).isEqualTo(PreservedState.ELEMENTS);
             long number =
@@ -256,19 +259,20 @@ class PreservedStateTest {
                     .containsExactly("later", LastError.LEASE_ENDED);
             QueueState keyed = PreservedState.keyed(state);
             List<byte[]> wrapped = new ArrayList<>();
-            files.bodies(
-                    keyed.created(), new TreeMap<>(Map.of(1L, keyed.offered())), (sequence, body) -> wrapped.add(body));
+            files.bodies(keyed.created(), allSequences(keyed), (sequence, body) -> wrapped.add(body));
             assertThat(wrapped)
                     .as("payloads with their ordering keys and headers")
                     .containsExactlyElementsOf(PreservedState.KEYED_BODIES);
 
             List<byte[]> published = new ArrayList<>();
             QueueState subscription = PreservedState.subscription(state);
-            files.bodies(
-                    subscription.created(),
-                    new TreeMap<>(Map.of(1L, subscription.offered())),
-                    (sequence, body) -> published.add(body));
+            files.bodies(subscription.created(), allSequences(subscription), (sequence, body) -> published.add(body));
             assertThat(published).containsExactlyElementsOf(PreservedState.PUBLISHED_BODIES);
         }
+    }
+
+    private static NavigableMap<Long, Long> allSequences(QueueState queue) {
+        long skipped = PreservedState.skipped(queue);
+        return new TreeMap<>(Map.of(skipped + 1, skipped + queue.offered()));
     }
 }

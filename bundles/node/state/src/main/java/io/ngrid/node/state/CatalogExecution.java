@@ -9,6 +9,8 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.map.MapState;
@@ -61,7 +63,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         QueueState before = execution.queue(name);
         Result result = define(action);
         QueueState after = execution.queue(name);
-        if (level >= FeatureLevel.DECLARATIONS && after != null) {
+        if (level >= ReplayLevels.DECLARATIONS && after != null) {
             DeclarationRecord record = DeclarationRules.commanded(
                     Settings.QUEUE,
                     execution.declared().ofQueue(name),
@@ -94,7 +96,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         MapState before = execution.map(name);
         Result result = define(action);
         MapState after = execution.map(name);
-        if (level >= FeatureLevel.DECLARATIONS && after != null) {
+        if (level >= ReplayLevels.DECLARATIONS && after != null) {
             DeclarationRecord record = DeclarationRules.commanded(
                     Settings.MAP,
                     execution.declared().ofMap(name),
@@ -165,6 +167,21 @@ final class CatalogExecution implements CatalogAction.Handler {
 
     private long leaseEnd(long nanos) {
         return Deadlines.roundUp(execution.now() + nanos);
+    }
+
+    @Override
+    public Result execute(RestoreAction.RaiseNumbers action) {
+        long floor = action.floor();
+        if (execution.locks().execute(new LockAction.RaiseTokens(floor)) instanceof Result.Failed invalid) {
+            return invalid;
+        }
+        for (QueueState queue : execution.allQueues()) {
+            if (queue.origin() == null && queue.tail() < floor) {
+                execution.store(queue, queue.continuedAt(floor));
+            }
+        }
+        execution.store(execution.tombstones().loadedAt(floor));
+        return new Result.Done();
     }
 
     /** The topic that a queue is or subscribes to, if it exists, and all subscriptions of that topic [Q36]. */
@@ -404,6 +421,19 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (existing == null) {
             return Execution.unknownQueue(requested.name());
         }
+        Result rejection = changeRejection(existing, requested);
+        if (rejection != null) {
+            return rejection;
+        }
+        store(existing, requested);
+        shareClasses(requested);
+        execution.store(execution.tombstones().changed(index));
+        return new Result.Done();
+    }
+
+    /** Returns why a queue cannot change to the given settings, or null. */
+    @Nullable
+    Result changeRejection(QueueState existing, QueueSettings requested) {
         if (existing.origin() != null) {
             return Execution.rejected(
                     Reason.NOT_ALLOWED,
@@ -428,14 +458,7 @@ final class CatalogExecution implements CatalogAction.Handler {
                     letters.totalSize(),
                     level);
         }
-        if (conflict != null) {
-            return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
-        }
-        Result result = update(existing, requested);
-        if (result instanceof Result.Done) {
-            execution.store(execution.tombstones().changed(index));
-        }
-        return result;
+        return conflict == null ? check(existing, requested) : Execution.rejected(Reason.OTHER_SETTINGS, conflict);
     }
 
     Result change(MapSettings requested) {
@@ -476,7 +499,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (queue == null) {
             return Execution.unknownQueue(delete.queue());
         }
-        boolean deletesOrphans = level >= FeatureLevel.ORPHANED_DEAD_LETTERS;
+        boolean deletesOrphans = level >= ReplayLevels.ORPHANED_DEAD_LETTERS;
         if (queue.origin() != null && !(deletesOrphans && isOrphan(queue))) {
             return Execution.rejected(
                     Reason.NOT_ALLOWED,

@@ -52,7 +52,7 @@ final class CompositeExecution implements CompositeAction.Handler {
             if (map == null) {
                 return Execution.unknownMap(condition.map());
             }
-            StoredValue current = map.entries().get(new ByteKey(condition.key()));
+            StoredValue current = execution.entry(map, new ByteKey(condition.key()));
             if ((current == null ? 0 : current.version()) != condition.version()) {
                 return new Result.Step(Verdict.CHANGED, i);
             }

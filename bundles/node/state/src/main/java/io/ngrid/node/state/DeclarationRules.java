@@ -1,177 +1,137 @@
 package io.ngrid.node.state;
 
-import static java.util.Collections.emptyMap;
+import static io.ngrid.node.state.DeclarationHistory.DELETED;
 
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationRecord;
 import io.ngrid.node.command.DeclarationRecord.Declarer;
 import io.ngrid.node.command.DeclarationRecord.History;
-import io.ngrid.node.command.Result;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.SettingsTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for each key whether a declaration is an edit that applies [Q57]. The decisions are replicated results, so they must not change
- * within a feature level [U1].
+ * Decides for each key whether a declaration is an edit [Q57]. The decisions are replicated results, so they must not change within a feature
+ * level [U1].
  */
-public final class DeclarationRules {
-    /** The number of values that the record keeps for each key, and for each key of a program's run. */
-    public static final int MAX_VALUES = 16;
-
-    /** The record forgets the source that has declared least recently, because nodes and applications come and go. */
-    static final int MAX_DECLARERS = 100;
-
+final class DeclarationRules<S> {
     /** A longer value, such as a selector, is recorded as a digest. */
     private static final int MAX_TEXT = 40;
 
-    private static final String DELETED = "";
-
     /**
-     * The effect of a declaration.
+     * The decision on one key.
      *
-     * @param accepted the record if the cluster accepts the settings
-     * @param refused the record otherwise
+     * @param value as it is recorded
+     * @param isEdit false if the value is only recorded
+     * @param target has the value that the setting gets; null if it keeps the stored one
+     * @param awaited the source for which the edit waits, if any
      */
-    record Decision<S>(S settings, DeclarationRecord accepted, DeclarationRecord refused) {
-        DeclarationRecord recordAfter(Result result) {
-            return result instanceof Result.Failed ? refused : accepted;
+    record Decision<S>(
+            Setting<S, ?> setting,
+            String value,
+            boolean isEdit,
+            @Nullable S target,
+            @Nullable String awaited) {
+        String key() {
+            return setting.key();
+        }
+
+        S applyTo(S settings) {
+            return target == null ? settings : setting.with(settings, setting.get(target));
         }
     }
 
-    private DeclarationRules() {}
+    private final SettingsTable<S> table;
+    private final DeclarationRecord record;
+    private final S stored;
+    private final Declaration declaration;
+    private final Declarer declarer;
+    private final Set<String> voters;
 
-    static <S> Decision<S> decide(
-            SettingsTable<S> table, DeclarationRecord record, S stored, Declaration declaration, S declared) {
-        Declarer declarer = inRunOf(declaration, record);
-        Map<String, String> edits = new HashMap<>();
-        Map<String, String> others = new HashMap<>();
-        S settings = stored;
+    /** False at level 15, whose logs must replay with their original results. */
+    private final boolean isCurrentLevel;
+
+    DeclarationRules(
+            SettingsTable<S> table,
+            DeclarationRecord record,
+            S stored,
+            Declaration declaration,
+            Set<String> voters,
+            int level) {
+        this.table = table;
+        this.record = record;
+        this.stored = stored;
+        this.declaration = declaration;
+        this.declarer = DeclarationHistory.inRunOf(declaration, record);
+        this.voters = voters;
+        this.isCurrentLevel = level >= FeatureLevel.SAFE_DECLARATIONS;
+    }
+
+    /** The record with this source as its latest one. It has none of the declaration's values yet. */
+    DeclarationRecord recordWithSource() {
+        return DeclarationHistory.withLatest(record, declarer, other -> isCurrentLevel && isMember(other));
+    }
+
+    /** Omits the keys about which the declaration states nothing. */
+    List<Decision<S>> decide(S declared) {
+        List<Decision<S>> decisions = new ArrayList<>();
         for (Setting<S, ?> setting : editable(table)) {
-            String key = setting.key();
-            History history = record.history(key);
-            List<String> previous = declarer.previous().getOrDefault(key, List.of());
+            if (declaration.keys().contains(setting.key())) {
+                decisions.add(declared(setting, declared));
+            } else if (!declarer.previous(setting.key()).isEmpty()
+                    && (declaration.isComplete() || isOmittedLimit(setting))) {
+                decisions.add(deleted(setting));
+            }
+        }
+        return decisions;
+    }
+
+    private Decision<S> declared(Setting<S, ?> setting, S declared) {
+        String key = setting.key();
+        String value = value(setting, declared);
+        History history = record.history(key);
+        boolean isProtected = isProtected(record, key, isCurrentLevel ? setting.level(declared) : setting.level());
+        boolean applies = isProtected && declarer.isFirstRun()
+                ? record.unrecordedBelow() == 0 && value.equals(value(setting, stored))
+                : isEdit(history, key, value);
+        String applied = history.applied();
+        if (applies || !isCurrentLevel) {
+            return new Decision<>(setting, value, applies, applies ? declared : null, null);
+        }
+        List<String> own = declarer.current(key).isEmpty() ? declarer.previous(key) : declarer.current(key);
+        String awaited = null;
+        if (declaration.isOfSubscribe() && !own.isEmpty()) {
             String inEffect = value(setting, stored);
-            if (declaration.keys().contains(key)) {
-                String value = value(setting, declared);
-                boolean applies = isProtected(record, setting) && declarer.isFirstRun()
-                        ? record.unrecordedBelow() == 0 && value.equals(inEffect)
-                        : isEdit(history, declarer, key, value);
-                settings = applies ? setting.with(settings, setting.get(declared)) : settings;
-                (applies ? edits : others).put(key, value);
-            } else if (declaration.isComplete() && !previous.isEmpty()) {
-                boolean applies = !previous.contains(DELETED)
-                        && previous.contains(Objects.requireNonNullElse(history.applied(), inEffect));
-                if (applies && previous.contains(inEffect) && !isOfDeletedSubscription(key, declaration, declarer)) {
-                    settings = setting.with(settings, setting.get(table.defaults(table.name(stored))));
-                }
-                (applies ? edits : others).put(key, DELETED);
-            }
+            boolean isOwn = declarer.current(key).contains(inEffect)
+                    || declarer.previous(key).contains(inEffect);
+            applies = !own.getLast().equals(value) && (isOwn || !history.commanded());
+        } else if (value.equals(applied)) {
+            applies = false;
+        } else if (applied == null) { // level 15 has only recorded a value that an older level could not store
+            applies = !isProtected;
+        } else if (own.isEmpty()) { // a rollback that replaces its nodes
+            applies = !history.commanded();
+            awaited = applies ? otherSource(key, applied, this::isMember) : null;
+        } else { // it was not running when another source has reset the key
+            applies = applied.equals(DELETED) && !history.commanded();
         }
-        DeclarationRecord recorded = withValues(withLatest(record, declarer), declarer.name(), others);
-        return new Decision<>(settings, withEdits(recorded, declarer.name(), edits), withRefusal(recorded, edits));
+        return new Decision<>(setting, value, applies, applies ? declared : null, awaited);
     }
 
-    private static DeclarationRecord withLatest(DeclarationRecord record, Declarer declarer) {
-        List<Declarer> declarers = new ArrayList<>(record.declarers());
-        declarers.removeIf(other -> other.name().equals(declarer.name()));
-        declarers.add(declarer);
-        return new DeclarationRecord(record.unrecordedBelow(), record.keys(), last(declarers, MAX_DECLARERS));
-    }
-
-    /** Records values of a source without applying them. */
-    private static DeclarationRecord withValues(DeclarationRecord record, String source, Map<String, String> values) {
-        Map<String, History> histories = new HashMap<>(record.keys());
-        values.forEach((key, value) -> {
-            History history = record.history(key);
-            histories.put(key, new History(history.commanded(), history.applied(), appended(history.known(), value)));
-        });
-        List<Declarer> declarers = record.declarers().stream()
-                .map(each -> each.name().equals(source) ? withValues(each, values) : each)
-                .toList();
-        return new DeclarationRecord(record.unrecordedBelow(), histories, declarers);
-    }
-
-    private static Declarer withValues(Declarer declarer, Map<String, String> values) {
-        Map<String, List<String>> current = new HashMap<>(declarer.current());
-        Map<String, String> refused = new HashMap<>(declarer.refused());
-        values.forEach((key, value) -> {
-            List<String> earlier = declarer.run() == null ? List.of() : current.getOrDefault(key, List.of());
-            current.put(key, appended(earlier, value));
-            refused.remove(key, value);
-        });
-        return new Declarer(
-                declarer.name(), declarer.run(), declarer.isFirstRun(), current, declarer.previous(), refused);
-    }
-
-    private static DeclarationRecord withEdits(DeclarationRecord record, String source, Map<String, String> edits) {
-        DeclarationRecord result = withValues(withoutRetries(record, edits.keySet()), source, edits);
-        Map<String, History> histories = new HashMap<>(result.keys());
-        edits.forEach((key, value) -> {
-            History history = result.history(key);
-            histories.put(key, new History(history.commanded(), value, history.known()));
-        });
-        return new DeclarationRecord(result.unrecordedBelow(), histories, result.declarers());
-    }
-
-    /** Leaves the source with its earlier values of the edited keys, so that a retry is the same edit. */
-    private static DeclarationRecord withRefusal(DeclarationRecord record, Map<String, String> edits) {
-        Declarer declarer = record.declarers().getLast();
-        Map<String, List<String>> current = new HashMap<>(declarer.current());
-        Map<String, String> refused = new HashMap<>(declarer.refused());
-        refused.putAll(edits);
-        if (declarer.run() == null) {
-            edits.keySet()
-                    .forEach(key -> current.compute(
-                            key, (same, none) -> declarer.previous().get(key)));
-        }
-        return withLatest(
-                record,
-                new Declarer(
-                        declarer.name(), declarer.run(), declarer.isFirstRun(), current, declarer.previous(), refused));
-    }
-
-    /** Records the refused edits of some keys as declared, so that their retries cannot undo the later change of those keys. */
-    private static DeclarationRecord withoutRetries(DeclarationRecord record, Set<String> keys) {
-        DeclarationRecord result = record;
-        for (Declarer declarer : record.declarers()) {
-            Map<String, String> superseded = new HashMap<>(declarer.refused());
-            superseded.keySet().retainAll(keys);
-            result = superseded.isEmpty() ? result : withValues(result, declarer.name(), superseded);
-        }
-        return result;
-    }
-
-    /** Returns what the source has declared before. Each complete declaration begins a run. */
-    private static Declarer inRunOf(Declaration declaration, DeclarationRecord record) {
-        for (Declarer known : record.declarers()) {
-            if (known.name().equals(declaration.declarer())) {
-                if (!declaration.isComplete() && Objects.equals(declaration.run(), known.run())) {
-                    return known;
-                }
-                // A run of a program may end before it has opened all its handles.
-                Map<String, List<String>> previous =
-                        new HashMap<>(declaration.isComplete() ? emptyMap() : known.previous());
-                previous.putAll(known.current());
-                Map<String, String> refused = declaration.isComplete() ? emptyMap() : known.refused();
-                return new Declarer(known.name(), declaration.run(), false, emptyMap(), previous, refused);
-            }
-        }
-        return new Declarer(declaration.declarer(), declaration.run(), true, emptyMap(), emptyMap(), emptyMap());
-    }
-
-    private static boolean isEdit(History history, Declarer declarer, String key, String value) {
-        List<String> previous = declarer.previous().getOrDefault(key, List.of());
-        List<String> current = declarer.current().getOrDefault(key, List.of());
+    private boolean isEdit(History history, String key, String value) {
+        List<String> previous = declarer.previous(key);
+        List<String> current = declarer.current(key);
         String applied = history.applied();
         if (previous.contains(value) || current.contains(value) || value.equals(applied)) {
             return false;
@@ -181,14 +141,73 @@ public final class DeclarationRules {
                 || (previous.contains(applied) && !current.contains(applied));
     }
 
-    /** Whether an operator may have chosen the value, and no declaration has changed it yet. */
-    private static boolean isProtected(DeclarationRecord record, Setting<?, ?> setting) {
-        History history = record.history(setting.key());
-        return history.applied() == null && (history.commanded() || setting.level() < record.unrecordedBelow());
+    private Decision<S> deleted(Setting<S, ?> setting) {
+        String key = setting.key();
+        History history = record.history(key);
+        List<String> previous = declarer.previous(key);
+        String inEffect = value(setting, stored);
+        String applied = Objects.requireNonNullElse(history.applied(), inEffect);
+        boolean applies = !applied.equals(DELETED) && previous.contains(applied);
+        boolean keepsValue = declaration.isComplete() ? isOfDeletedSubscription(key) : history.commanded();
+        if (!applies || keepsValue || !previous.contains(inEffect)) {
+            return new Decision<>(setting, DELETED, applies, null, null);
+        }
+        S defaults = table.defaults(table.name(stored));
+        boolean changes = isCurrentLevel && !inEffect.equals(value(setting, defaults));
+        return new Decision<>(
+                setting, DELETED, true, defaults, changes ? otherSource(key, inEffect, this::isRunning) : null);
+    }
+
+    /** Whether a program has passed its settings without a limit that drops data, and has not declared that limit in this run. */
+    private boolean isOmittedLimit(Setting<S, ?> setting) {
+        return isCurrentLevel
+                && !declaration.isOfSubscribe()
+                && dropsData(setting)
+                && declarer.current(setting.key()).isEmpty();
+    }
+
+    private boolean dropsData(Setting<S, ?> setting) {
+        return switch (setting.key()) {
+            case "ttl", "element.ttl", "dead.letters.max" -> setting.get(stored) != null;
+            case "capacity", "capacity.bytes", "full.policy" ->
+                stored instanceof QueueSettings queue && queue.fullPolicy() == FullPolicy.DROP_OLDEST;
+            default -> false;
+        };
+    }
+
+    /** The name of one of the selected sources that declares a value, or null. */
+    private @Nullable String otherSource(String key, String value, Predicate<Declarer> selected) {
+        return record.declarers().stream()
+                .filter(other -> !other.name().equals(declarer.name())
+                        && other.latest(key).contains(value))
+                .filter(selected)
+                .map(Declarer::name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A declaration that was sent before the level rose names no nodes, so any source may be running. */
+    private boolean isRunning(Declarer source) {
+        return declaration.running().isEmpty() || declaration.running().contains(Declaration.nodeOf(source.name()));
+    }
+
+    /** A voter is expected to return, whereas a learner that has stopped may never do so. */
+    private boolean isMember(Declarer source) {
+        return isRunning(source) || voters.contains(Declaration.nodeOf(source.name()));
+    }
+
+    /**
+     * Whether an operator may have chosen the stored value, and no declaration has changed it yet.
+     *
+     * @param level the feature level that the declared value needs
+     */
+    private static boolean isProtected(DeclarationRecord record, String key, int level) {
+        History history = record.history(key);
+        return history.applied() == null && (history.commanded() || level < record.unrecordedBelow());
     }
 
     /** A source that no longer names the topic neither ends the subscription nor widens its filter. */
-    private static boolean isOfDeletedSubscription(String key, Declaration declaration, Declarer declarer) {
+    private boolean isOfDeletedSubscription(String key) {
         return (key.equals("topic") || key.equals("filter"))
                 && !declarer.previous().getOrDefault("topic", List.of(DELETED)).contains(DELETED)
                 && !declaration.keys().contains("topic");
@@ -196,24 +215,22 @@ public final class DeclarationRules {
 
     /** Returns the record after a command that has created or changed an object. */
     static <S> DeclarationRecord commanded(SettingsTable<S> table, DeclarationRecord record, S before, S after) {
-        Set<String> changed = editable(table).stream()
+        return DeclarationHistory.withCommand(record, changedKeys(table, before, after));
+    }
+
+    static <S> List<String> changedKeys(SettingsTable<S> table, S before, S after) {
+        return editable(table).stream()
                 .filter(setting -> !Objects.equals(setting.get(before), setting.get(after)))
                 .map(Setting::key)
-                .collect(Collectors.toSet());
-        DeclarationRecord result = withoutRetries(record, changed);
-        Map<String, History> histories = new HashMap<>(result.keys());
-        for (String key : changed) {
-            History history = result.history(key);
-            histories.put(key, new History(true, history.applied(), history.known()));
-        }
-        return new DeclarationRecord(result.unrecordedBelow(), histories, result.declarers());
+                .toList();
     }
 
     /** Removes the values that a repeated creation must not give to an existing object, because they may have been removed on purpose. */
     static <S> S withoutRemoved(SettingsTable<S> table, DeclarationRecord record, S requested) {
         S result = requested;
         for (Setting<S, ?> setting : table.optional()) {
-            if (isProtected(record, setting) || record.history(setting.key()).applied() != null) {
+            if (isProtected(record, setting.key(), setting.level())
+                    || record.history(setting.key()).applied() != null) {
                 result = setting.with(result, null);
             }
         }
@@ -232,16 +249,5 @@ public final class DeclarationRules {
         return text.length() <= MAX_TEXT
                 ? text
                 : UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
-    }
-
-    private static List<String> appended(List<String> values, String value) {
-        List<String> all = new ArrayList<>(values);
-        all.remove(value);
-        all.add(value);
-        return last(all, MAX_VALUES);
-    }
-
-    private static <T> List<T> last(List<T> all, int max) {
-        return List.copyOf(all.subList(Math.max(0, all.size() - max), all.size()));
     }
 }

@@ -15,7 +15,6 @@ import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +55,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             this.code = code;
         }
     }
+
+    /** Elements without a record expire as a range, which costs little for each [Q7]. */
+    private static final int EXPIRED_PER_TRANSITION = 64;
 
     private final Execution execution;
     private final long now;
@@ -290,7 +292,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                 delay > 0 ? record.returned(attempts, Deadlines.roundUp(now + delay)) : record.ready(attempts);
         QueueState after =
                 execution.due(queue, sequence, record).requeued(sequence, withError(queue, waiting, failure.reason()));
-        after = execution.level() < FeatureLevel.FAIR_QUEUES
+        after = execution.level() < ReplayLevels.FAIR_QUEUES
                 ? after
                 : after.yieldToEarlier(sequence, record.orderingKey());
         execution.store(queue, execution.redrivenFirst(after, record));
@@ -443,16 +445,18 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     // ---- deadlines
 
-    /** Processes a queue's earliest deadline, and returns the number of elements affected, up to the limit. */
-    int processDue(QueueState queue, int limit) {
+    /** Continues the work of a queue that {@linkplain QueueState#isAdapting is adapting}, and returns the number of elements affected, up to the limit. */
+    int adapt(QueueState queue, int limit) {
         if (queue.excessDeadLetters() > 0) {
             return DeadLetterLimit.trim(execution, queue, limit);
         }
-        if (queue.isConverting()) {
-            execution.store(queue, KeyConversion.step(queue, limit, now, execution.level()));
-            execution.transitions(queue.created(), 0, Transition.KEYS.code);
-            return limit;
-        }
+        execution.store(queue, KeyConversion.step(queue, limit, now, execution.level()));
+        execution.transitions(queue.created(), 0, Transition.KEYS.code);
+        return limit;
+    }
+
+    /** Processes a queue's earliest deadline, and returns the number of transitions, up to the limit. */
+    int processDue(QueueState queue, int limit) {
         if (KeyDeliveries.grantsDeadline(queue) <= now) {
             QueueState after = KeyDeliveries.withoutEndedGrants(queue, now, limit);
             int count = KeyDeliveries.grantCount(queue) - KeyDeliveries.grantCount(after);
@@ -497,6 +501,11 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             queue = execution.queue(name);
         }
         return queue;
+    }
+
+    /** Whether a queue must deliver nothing, because it still has elements that expired before the last election [Q8]. */
+    boolean isExpiring(QueueState queue) {
+        return execution.hasPromptTimers() && execution.expiry().isExpiring(queue);
     }
 
     private int expireOne(QueueState queue, long sequence, DeliveryRecord record) {
@@ -545,11 +554,12 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (keepsExpired(queue)) {
             return expireOne(queue, first, record == null ? DeliveryRecord.offered(now, 0) : record);
         }
-        long end = Math.min(queue.expiryRunEnd(first), first + limit);
+        int perTransition = execution.hasPromptTimers() ? EXPIRED_PER_TRANSITION : 1;
+        long end = Math.min(queue.expiryRunEnd(first), first + (long) limit * perTransition);
         execution.release(queue, first, end - 1);
         execution.store(queue, queue.expiredReady(first, end - first));
         execution.transitions(queue.created(), first, Transition.EXPIRED.code);
         execution.transitions(queue.created(), end, Transition.EXPIRED.code);
-        return (int) (end - first);
+        return (int) Math.ceilDiv(end - first, perTransition);
     }
 }

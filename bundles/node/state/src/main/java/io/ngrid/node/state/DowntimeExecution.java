@@ -15,7 +15,7 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Exempts leases, locks, deduplication keys and producer IDs from bridged downtime, during which no caller could acknowledge or retry [T5],
- * and leases from the time of a leadership transfer [Q8].
+ * and leases from the time of an election [Q8].
  */
 final class DowntimeExecution {
     private DowntimeExecution() {}
@@ -42,7 +42,7 @@ final class DowntimeExecution {
                 producers.last().mapValues(last -> shifted(last, bridged)), producers.byUse(), producers.marks()));
     }
 
-    /** Leases share their index with delays, which stay due after a planned transfer. Their deadlines must therefore move. */
+    /** Leases share their index with delays, which stay due in a grace period. Their deadlines must therefore move. */
     static void extendLeasesOverGracePeriod(Execution execution) {
         ExpiryIndex expiry = execution.expiry();
         long end = expiry.graceEnd();

@@ -10,7 +10,7 @@ import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
 import java.util.List;
@@ -170,7 +170,7 @@ final class ElementExecution implements ElementAction.Handler {
 
     /** The rest of the delay of an offer or a retry. That of a dead letter concerns only the consumers of the dead-letter queue. */
     private long remainingDelay(QueueState holder, @Nullable DeliveryRecord record) {
-        if (execution.level() < FeatureLevel.KEPT_PLACES
+        if (execution.level() < ReplayLevels.KEPT_PLACES
                 || holder.origin() != null
                 || record == null
                 || record.status() == Status.IN_FLIGHT

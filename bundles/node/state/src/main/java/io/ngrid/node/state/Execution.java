@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CompositeAction;
@@ -21,6 +22,7 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.ElementOptions;
@@ -58,6 +60,7 @@ final class Execution implements Action.Executor {
     private final long index;
     private final long now;
     private final int level;
+    private final @Nullable Configuration configuration;
     private final QueueExecution queueExecution;
     private final DeliveryExecution deliveries;
     private final CatalogExecution catalogExecution;
@@ -91,6 +94,7 @@ final class Execution implements Action.Executor {
         index = entry.index();
         now = entry.time();
         level = before.level();
+        configuration = before.configuration();
         queues = before.queues();
         maps = before.maps();
         mapsMemory = before.mapsMemory();
@@ -119,45 +123,29 @@ final class Execution implements Action.Executor {
             boolean planned = level >= ReplayLevels.PLANNED_TRANSFERS && EpochStart.isPlanned(entry);
             // A new cluster has no consumer that was cut off, and its first delays and TTLs must not end late.
             boolean empty = level >= ReplayLevels.PLANNED_TRANSFERS && queues.isEmpty() && maps.isEmpty();
-            expiry = expiry.withGracePeriod(before.time(), now, planned || empty);
-            if (planned) {
+            expiry = expiry.withGracePeriod(before.time(), now, planned || empty || hasPromptTimers());
+            if (planned || hasPromptTimers()) {
                 DowntimeExecution.extendLeasesOverGracePeriod(this);
             }
+            long minNanos = hasPromptTimers() && !planned ? ExpiryIndex.GRACE_NANOS : 0;
             for (MapState map : maps.values().filter(MapState::hasOwners)) {
-                owners().resume(map, planned ? ExpiryIndex.GRACE_NANOS : Long.MAX_VALUE); // [Q55]
+                owners().resume(map, minNanos, planned ? ExpiryIndex.GRACE_NANOS : Long.MAX_VALUE); // [Q55]
             }
-        } else {
-            processDue();
         }
+        if (entry.kind() != EntryKind.NO_OP || hasPromptTimers()) {
+            new DeadlineExecution(this, mapExecution).process(entry);
+        }
+    }
+
+    /** Whether neither an election nor the work of another queue postpones a delay or TTL [Q7] [Q8]. */
+    boolean hasPromptTimers() {
+        return level >= FeatureLevel.PROMPT_TIMERS;
     }
 
     /** Completes the entry after its payload. */
     void end() {
         if (changedDeadLetters) {
             DeadLetterLimit.enforce(this);
-        }
-    }
-
-    /** Processes expired deadlines, lowest sequence first in each queue and map [Q7]. */
-    private void processDue() {
-        int left = MAX_TRANSITIONS;
-        for (String name = expiry.firstDue(now); name != null && left > 0; name = expiry.firstDue(now)) {
-            MapState map = name.startsWith(ExpiryIndex.MAP_PREFIX)
-                    ? map(name.substring(ExpiryIndex.MAP_PREFIX.length()))
-                    : null;
-            QueueState queue = queue(name);
-            if (map != null) {
-                if (map.owners().earliestDeadline() <= map.history().earliestDeadline()) {
-                    owners().expireFirst(map);
-                } else {
-                    mapExecution.expireFirst(map);
-                }
-                left--;
-            } else if (queue != null) {
-                left -= deliveries.processDue(queue, left);
-            } else {
-                throw new IllegalStateException("the expiry index refers to " + name + ", which does not exist");
-            }
         }
     }
 
@@ -168,7 +156,7 @@ final class Execution implements Action.Executor {
             queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
             maps = maps.mapValues(map -> map.withoutHistory(index));
         }
-        if (level < FeatureLevel.DECLARATIONS && latest.level() >= FeatureLevel.DECLARATIONS) { // [Q57]
+        if (level < ReplayLevels.DECLARATIONS && latest.level() >= ReplayLevels.DECLARATIONS) { // [Q57]
             DeclarationRecord unrecorded = DeclarationRecord.EMPTY.unrecordedAt(level);
             declared = new DeclarationRecords(
                     queues.filterValues(queue -> queue.origin() == null && !queue.isTemporary())
@@ -207,6 +195,11 @@ final class Execution implements Action.Executor {
         return queues.get(name).getOrNull();
     }
 
+    /** The queues at the time of this call. */
+    Iterable<QueueState> allQueues() {
+        return queues.values();
+    }
+
     @Nullable
     MapState map(String name) {
         return maps.get(name).getOrNull();
@@ -227,7 +220,8 @@ final class Execution implements Action.Executor {
 
     @Override
     public DeclarationAction.Handler declarations() {
-        return new DeclarationExecution(this, catalogExecution, index);
+        return new DeclarationExecution(
+                this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
     }
 
     @Override
@@ -695,6 +689,13 @@ final class Execution implements Action.Executor {
     }
 
     // ---- maps
+
+    /** The value of a key; null if there is none, or it has expired. */
+    @Nullable
+    StoredValue entry(MapState map, ByteKey key) {
+        StoredValue value = map.entries().get(key);
+        return value == null || expiry.isExpired(value, now, level) ? null : value;
+    }
 
     /** Stores a changed map. */
     void store(MapState before, MapState after) {

@@ -3,8 +3,14 @@ package io.ngrid.node.state;
 import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.state.ExpiryIndex.Deadline;
 import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadlines the earliest deadline of a lease, delay or TTL in each queue or map, earliest first
  * @param windows the earliest end of a deduplication window or an owner's lease in each queue, earliest first
  * @param leaseGrace the grace period of leases, locks and deduplication windows
- * @param timerGrace the grace period of delays and TTLs, which a planned transfer does not start
+ * @param timerGrace the grace period of delays and TTLs, which only an unplanned election below feature level 16 starts
  * @param ordered total number of elements with an ordering key, except dead letters
  * @param dedupKeys total number of deduplication keys
  * @param firstEffect the log time at which the first deadline or window takes effect. Every entry needs it, so it is stored
@@ -72,9 +78,14 @@ public record ExpiryIndex(
             return first == null ? Long.MAX_VALUE : Math.max(first.time(), end);
         }
 
-        /** The first of some deadlines if it has taken effect, otherwise null. */
-        private @Nullable Deadline firstDue(OrderedMap<Deadline, Boolean> deadlines, long now) {
+        /** The first of some deadlines, except the skipped ones, if it has taken effect; otherwise null. */
+        private @Nullable Deadline firstDue(
+                OrderedMap<Deadline, Boolean> deadlines, long now, Predicate<String> skipped) {
             Deadline first = now < end ? null : deadlines.firstKey();
+            while (first != null && first.time() == 0 && skipped.test(first.name())) {
+                var later = deadlines.after(first);
+                first = later.hasNext() ? later.next().getKey() : null;
+            }
             return first != null && first.time() <= now ? first : null;
         }
     }
@@ -107,10 +118,10 @@ public record ExpiryIndex(
     /**
      * Starts or extends the grace periods after a no-op entry.
      *
-     * @param planned whether the entry follows a planned leadership transfer
+     * @param onlyLeases whether delays and TTLs keep running
      */
-    ExpiryIndex withGracePeriod(long before, long now, boolean planned) {
-        Grace timers = planned ? timerGrace : timerGrace.restarted(before, now);
+    ExpiryIndex withGracePeriod(long before, long now, boolean onlyLeases) {
+        Grace timers = onlyLeases ? timerGrace : timerGrace.restarted(before, now);
         return new ExpiryIndex(
                 deadlines, windows, leaseGrace.restarted(before, now), timers, ordered, dedupKeys, memory);
     }
@@ -130,6 +141,14 @@ public record ExpiryIndex(
         return timerGrace.isExpired(end, now);
     }
 
+    /** Whether a map entry has expired, and counts as absent although the limit per entry has left it [Q7]. */
+    boolean isExpired(StoredValue value, long now, int level) {
+        return value.deadline() != StoredValue.NO_DEADLINE
+                && value.deadline() <= now
+                && level >= FeatureLevel.PROMPT_TIMERS
+                && isTtlExpired(value.deadline(), now);
+    }
+
     /** Whether an element has expired. The grace period does not apply to its own time to live [Q39]. */
     boolean isExpired(QueueState queue, long sequence, DeliveryRecord record, long now) {
         return record.options().expires() <= now || isTtlExpired(queue.expiry(sequence, record), now);
@@ -145,14 +164,40 @@ public record ExpiryIndex(
         return Math.max(now + 1, firstEffect); // [Q7] log time has already reached now
     }
 
-    /** The queue or map with the earliest expired deadline, or null. */
+    /** The names that have the deadline 0, which includes the queues that {@linkplain QueueState#isAdapting are adapting}. */
+    Stream<String> overdue() {
+        return StreamSupport.stream(deadlines.spliterator(), false)
+                .map(Map.Entry::getKey)
+                .takeWhile(deadline -> deadline.time() == 0)
+                .map(Deadline::name);
+    }
+
+    /** Whether a queue still has elements whose TTL ended before the last election. An outage can leave more than one entry removes [Q8]. */
+    boolean isExpiring(QueueState queue) {
+        return timerGrace.end <= electionTime() && queue.hasExpiredBy(electionTime());
+    }
+
+    /** The same for the entries of a map. */
+    boolean isExpiring(MapState map) {
+        return timerGrace.end <= electionTime() && map.history().earliestDeadline() <= electionTime();
+    }
+
+    private long electionTime() {
+        return leaseGrace.end - GRACE_NANOS;
+    }
+
+    /**
+     * The queue or map with the earliest expired deadline, or null.
+     *
+     * @param skipped selects those of the {@link #overdue} names that do not count
+     */
     @Nullable
-    String firstDue(long now) {
+    String firstDue(long now, Predicate<String> skipped) {
         if (now < firstEffect) {
             return null;
         }
-        Deadline timer = timerGrace.firstDue(deadlines, now);
-        Deadline window = leaseGrace.firstDue(windows, now);
+        Deadline timer = timerGrace.firstDue(deadlines, now, skipped);
+        Deadline window = leaseGrace.firstDue(windows, now, skipped);
         Deadline due = timer == null || (window != null && window.compareTo(timer) < 0) ? window : timer;
         return due == null ? null : due.name();
     }

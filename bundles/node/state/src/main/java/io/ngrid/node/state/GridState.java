@@ -28,6 +28,7 @@ import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -344,6 +345,18 @@ public record GridState(
         return QueryEvaluator.answer(this, query, pageBytes);
     }
 
+    /** Whether a query has to wait for later entries, because its answer could include data that expired before the last election [Q8]. */
+    public boolean awaitsExpiry(Query query) {
+        if (expiry.firstEffect() > time || level() < FeatureLevel.PROMPT_TIMERS) {
+            return false;
+        }
+        return switch (query) {
+            case Query.Get _ -> false; // it omits an expired entry
+            case Query.OnMap read -> maps.get(read.map()).exists(expiry::isExpiring);
+            case Query.OnQueue read -> queues.get(read.queue()).exists(expiry::isExpiring);
+        };
+    }
+
     /** Whether a sequence is below the floor, closed or executed. False for an unknown session. */
     public boolean isSettled(UUID session, long sequence) {
         SessionState state = session(session);
@@ -407,9 +420,9 @@ public record GridState(
         return !used;
     }
 
-    /** The estimated heap usage of the element state of all queues. */
+    /** The estimated heap usage of the element state of all queues, and of the records of declarations. */
     public QueueMemory queuesMemory() {
-        return expiry.memory();
+        return new QueueMemory(expiry.memory().bytes() + declarations.memoryBytes());
     }
 
     /** The element counts of a queue, including its dead letters [Q20]. */

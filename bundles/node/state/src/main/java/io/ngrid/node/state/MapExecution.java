@@ -13,11 +13,12 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions on map entries, and expires entries. */
@@ -43,7 +44,7 @@ final class MapExecution implements MapAction.Handler {
 
     /** A conditional put updates an entry, whereas a plain one replaces it. The TTL of a map counts from any write [Q28]. */
     private boolean keepsDeadline(MapState map, MapAction.Put put) {
-        return execution.level() >= FeatureLevel.KEPT_EXPIRY
+        return execution.level() >= ReplayLevels.KEPT_EXPIRY
                 && put.condition() != MapAction.Condition.ALWAYS
                 && map.settings().ttl() == null;
     }
@@ -116,7 +117,7 @@ final class MapExecution implements MapAction.Handler {
         for (int i = 0; i < leases.size(); i++) {
             Lease lease = leases.get(i);
             ByteKey key = new ByteKey(lease.key());
-            StoredValue stored = after.entries().get(key);
+            StoredValue stored = execution.entry(after, key);
             if (stored != null && (lease.version() == EntryLeases.ANY_VERSION || lease.version() == stored.version())) {
                 after = after.touch(key, stored, deadline(map, lease.nanos()));
             } else {
@@ -130,7 +131,7 @@ final class MapExecution implements MapAction.Handler {
     @Override
     public Result execute(MapAction.Add action) {
         MapState map = execution.map(action.map());
-        StoredValue before = map == null ? null : map.entries().get(new ByteKey(action.key()));
+        StoredValue before = map == null ? null : execution.entry(map, new ByteKey(action.key()));
         Long current = before == null ? Long.valueOf(0) : before.asCounter();
         if (current == null) {
             return notAdded(
@@ -160,8 +161,9 @@ final class MapExecution implements MapAction.Handler {
     }
 
     /** A {@code ttlNanos} of 0 selects the map's default TTL. */
-    private Result put(MapState map, MapAction.Put put, long ttlNanos, boolean keep) {
+    private Result put(MapState stored, MapAction.Put put, long ttlNanos, boolean keep) {
         ByteKey key = new ByteKey(put.key());
+        MapState map = withoutExpired(stored, key);
         StoredValue before = map.entries().get(key);
         boolean holds = MapState.conditionHolds(put, before);
         if (holds) {
@@ -177,8 +179,19 @@ final class MapExecution implements MapAction.Handler {
         return previous(holds, before);
     }
 
+    /** Lets an entry expire before a put replaces it, if the limit per entry has left it [Q7]. */
+    private MapState withoutExpired(MapState map, ByteKey key) {
+        if (map.history().earliestDeadline() > now
+                || map.entries().get(key) == null
+                || execution.entry(map, key) != null) {
+            return map;
+        }
+        end(map, key, MapEvent.Kind.EXPIRED);
+        return Objects.requireNonNull(execution.map(map.settings().name()));
+    }
+
     private Result restore(MapState map, List<SavedEntry> entries) {
-        MapState after = execution.level() >= FeatureLevel.LOADED_MAPS ? map.asLoaded() : map;
+        MapState after = execution.level() >= ReplayLevels.LOADED_MAPS ? map.asLoaded() : map;
         execution.store(map, after); // also without entries
         for (SavedEntry entry : entries) {
             ByteKey key = new ByteKey(entry.key());
@@ -226,7 +239,7 @@ final class MapExecution implements MapAction.Handler {
 
     private Result remove(MapState map, MapAction.Remove remove) {
         ByteKey key = new ByteKey(remove.key());
-        StoredValue before = map.entries().get(key);
+        StoredValue before = execution.entry(map, key);
         Long version = remove.version();
         boolean holds = before != null && (version == null || before.version() == version);
         if (before != null && holds) {

@@ -46,6 +46,10 @@ public final class MemoryLimits {
         if (!mapsFull && ample) {
             return null;
         }
+        SettingsGrowth change = ample ? null : SettingsGrowth.atMost(state, action);
+        if (change != null) {
+            return budget.rejection(state, change, action);
+        }
         Footprint footprint = FanOut.footprint(state, action);
         String noRoom = mapsFull ? maps.rejection(state, footprint) : null;
         if (noRoom != null

@@ -132,16 +132,16 @@ final class OwnerExecution implements OwnerAction.Handler {
     /**
      * Gives each owner time to reach the leader that has just started to serve.
      *
-     * @param maxNanos limits that time, which is otherwise the owner's lease
+     * That time is the owner's lease, within the given limits.
      */
-    void resume(MapState map, long maxNanos) {
+    void resume(MapState map, long minNanos, long maxNanos) {
         MapState after = map;
         for (var entry : map.owners().byId()) {
             Owner owner = entry.getValue();
             if (owner.released()) {
                 continue;
             }
-            long end = Deadlines.roundUp(now + Math.min(owner.leaseNanos(), maxNanos));
+            long end = Deadlines.roundUp(now + Math.clamp(owner.leaseNanos(), minNanos, maxNanos));
             Owner extended = owner.renewed(owner.node(), Math.max(owner.deadline(), end));
             after = after.with(after.owners().with(entry.getKey(), extended));
             for (var timed : owner.timed()) {

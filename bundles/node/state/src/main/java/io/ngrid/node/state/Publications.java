@@ -10,7 +10,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.util.Collections;
 import java.util.List;
@@ -143,7 +142,7 @@ public final class Publications {
                             + ". Publish smaller or fewer elements, or filter the subscriptions");
         }
         Execution.Savepoint before = execution.savepoint();
-        boolean fromDueTime = delay > 0 && level >= FeatureLevel.TTL_FROM_DUE_TIME;
+        boolean fromDueTime = delay > 0 && level >= ReplayLevels.TTL_FROM_DUE_TIME;
         for (QueueState subscription : matching) {
             boolean expires = !fromDueTime
                     && subscription.ttlNanos() > 0

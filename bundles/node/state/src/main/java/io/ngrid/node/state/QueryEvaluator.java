@@ -45,7 +45,9 @@ final class QueryEvaluator {
                     : new Answer.Count(state.appliedIndex());
         } else if (query instanceof Query.Get get) {
             StoredValue value = map.entries().get(new ByteKey(get.key()));
-            return value == null ? new Answer.Value(null, 0) : new Answer.Value(value.value(), value.version());
+            return value == null || state.expiry().isExpired(value, state.time(), state.level())
+                    ? new Answer.Value(null, 0)
+                    : new Answer.Value(value.value(), value.version());
         }
         return query instanceof Query.MapSize
                 ? new Answer.Count(map.size())

@@ -118,6 +118,24 @@ public record QueueBudget(long bytes, String node) {
         return null;
     }
 
+    /** Returns the reason for rejecting a change of settings, or null if the queues stay within the budget. */
+    @Nullable
+    String rejection(GridState state, SettingsGrowth atMost, Action action) {
+        SettingsGrowth change = fits(state, atMost) ? null : atMost.exactly(state, action);
+        return change == null || fits(state, change)
+                ? null
+                : message(
+                        state,
+                        change.queue(),
+                        "order = fair, which takes " + change.bytes() + " more bytes for its ordering keys",
+                        "Consume some of its elements first");
+    }
+
+    private boolean fits(GridState state, SettingsGrowth change) {
+        return state.queuesMemory().bytes() + change.bytes() <= bytes
+                || usedBy(state, change.queue()) + change.bytes() <= minimumShare(state);
+    }
+
     /** Those that take at least their average. Each may be within its share while they take the whole budget together. */
     private static List<QueueState> largerTemporarySubscriptions(GridState state) {
         List<QueueState> all = new ArrayList<>();

@@ -348,6 +348,9 @@ final class QueueExecution implements QueueAction.Handler {
         if (max < 1) {
             return Execution.invalid("a poll of " + max + " elements");
         }
+        if (execution.deliveries().isExpiring(queue)) {
+            return PolledElements.result(queue, List.of(), level);
+        }
         int allowed = (int) Math.min(Math.min(max, MAX_POLL), DeliveryLimits.forPolls(queue, now));
         if (queue.isFair() && !queue.isBlocked()) {
             return pollInTurns(queue, allowed);

@@ -158,6 +158,9 @@ final class Receives {
     }
 
     private int allowed(QueueState queue, int max) {
+        if (deliveries.isExpiring(queue)) {
+            return 0;
+        }
         return (int) Math.min(Math.min(max, DeliveryExecution.MAX_RECEIVE), DeliveryLimits.forReceives(queue, now));
     }
 

@@ -125,7 +125,7 @@ final class RunningHash {
             touched.missed().forEach(position -> add(position.longValue()));
         } else if (result instanceof Result.Declared declared) {
             add(DECLARED);
-            add(declared.changes().isEmpty() ? 0 : 1);
+            add((declared.changes().isEmpty() ? 0 : 1) + (declared.isPartial() ? 2 : 0));
         } else if (result instanceof Result.Step step) {
             add(STEP);
             add(step.verdict().code());

@@ -16,7 +16,7 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class SavedItems {
      * identifies a publication that the TTL would otherwise end early.
      */
     public static boolean isDelayedPublication(SavedElement element, DeliverySettings queue, int level) {
-        if (level < FeatureLevel.TTL_FROM_DUE_TIME
+        if (level < ReplayLevels.TTL_FROM_DUE_TIME
                 || element.delayNanos() == 0
                 || element.retry()
                 || element.attempts() > 0

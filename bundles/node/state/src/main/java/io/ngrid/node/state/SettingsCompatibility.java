@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
@@ -44,7 +45,7 @@ public final class SettingsCompatibility {
             if (difference == null) {
                 difference = difference(
                         subject,
-                        setting.type() == DeliveryOrder.class && level < FeatureLevel.FAIR_QUEUES
+                        setting.type() == DeliveryOrder.class && level < ReplayLevels.FAIR_QUEUES
                                 ? "strict order"
                                 : setting.label(),
                         shown(setting.get(existing), level),
@@ -56,7 +57,7 @@ public final class SettingsCompatibility {
 
     private static @Nullable Object shown(@Nullable Object value, int level) {
         if (value instanceof DeliveryOrder order) {
-            return level < FeatureLevel.FAIR_QUEUES ? (Object) (order == DeliveryOrder.STRICT) : Value.word(order);
+            return level < ReplayLevels.FAIR_QUEUES ? (Object) (order == DeliveryOrder.STRICT) : Value.word(order);
         }
         return value instanceof Duration time ? RejectionMessages.duration(time, level) : value;
     }

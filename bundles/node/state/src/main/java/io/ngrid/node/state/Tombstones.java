@@ -14,6 +14,7 @@ import io.vavr.collection.TreeSet;
  * @param changedIndex index of the latest entry that deleted a queue or map or changed its settings; 0 if there is none
  * @param tails the sequence with which a deleted queue continues if it is recreated, by name; only those above 1 [Q30]
  * @param evictedTail the first sequence of any other queue: 1, the highest tail of an evicted tombstone, or the floor after a restore [M11]
+ * @param loadFloor the lowest sequence of any new queue since the last online restore or import [M11]; 0 if there was none
  * @param barred the queues whose names are not available to the subscriptions of clients, because an operator deleted them [Q44]
  */
 public record Tombstones(
@@ -22,6 +23,7 @@ public record Tombstones(
         long changedIndex,
         Map<String, Long> tails,
         long evictedTail,
+        long loadFloor,
         Set<String> barred) {
     /** The oldest tombstones are evicted, so that a program that keeps generating names cannot exhaust the heap. */
     static final int MAX_NAMES = 10_000;
@@ -30,19 +32,19 @@ public record Tombstones(
 
     /** Creates tombstones without tails, as below feature level 10. */
     public Tombstones(Map<String, Long> queues, Map<String, Long> maps, long changedIndex) {
-        this(queues, maps, changedIndex, TreeMap.empty(), 1, TreeSet.empty());
+        this(queues, maps, changedIndex, TreeMap.empty(), 1, 0, TreeSet.empty());
     }
 
     /** The first sequence of a new queue. It exceeds every sequence that an earlier queue with this name has used. */
     long firstSequence(String queue) {
-        return tails.getOrElse(queue, evictedTail);
+        return Math.max(loadFloor, tails.getOrElse(queue, evictedTail));
     }
 
     public Tombstones withQueue(String name, long index, long tail) {
         Map<String, Long> names = queues.put(name, index);
         Map<String, Long> moreTails = tail > 1 ? tails.put(name, tail) : tails;
         if (names.size() <= MAX_NAMES) {
-            return new Tombstones(names, maps, index, moreTails, evictedTail, barred);
+            return new Tombstones(names, maps, index, moreTails, evictedTail, loadFloor, barred);
         }
         String evicted = oldest(names);
         return new Tombstones(
@@ -50,17 +52,23 @@ public record Tombstones(
                 maps,
                 index,
                 moreTails.remove(evicted),
-                Math.max(evictedTail, firstSequence(evicted)),
+                Math.max(evictedTail, tails.getOrElse(evicted, evictedTail)),
+                loadFloor,
                 barred.remove(evicted));
     }
 
     long highestTail() {
-        return tails.values().foldLeft(evictedTail, Math::max);
+        return tails.values().foldLeft(Math.max(evictedTail, loadFloor), Math::max);
     }
 
     /** Lets all new queues begin at a sequence above {@link #highestTail}. */
     Tombstones continuedAt(long sequence) {
-        return new Tombstones(queues, maps, changedIndex, TreeMap.empty(), sequence, barred);
+        return new Tombstones(queues, maps, changedIndex, TreeMap.empty(), sequence, 0, barred);
+    }
+
+    /** Unlike {@link #continuedAt}, this leaves {@link #mayBeBelowFloor} unchanged, because a load does not raise the indexes of the log. */
+    Tombstones loadedAt(long floor) {
+        return new Tombstones(queues, maps, changedIndex, tails, evictedTail, Math.max(loadFloor, floor), barred);
     }
 
     /**
@@ -72,7 +80,7 @@ public record Tombstones(
     }
 
     Tombstones barring(String queue) {
-        return new Tombstones(queues, maps, changedIndex, tails, evictedTail, barred.add(queue));
+        return new Tombstones(queues, maps, changedIndex, tails, evictedTail, loadFloor, barred.add(queue));
     }
 
     public Tombstones withMap(String name, long index) {
@@ -83,20 +91,22 @@ public record Tombstones(
                 index,
                 tails,
                 evictedTail,
+                loadFloor,
                 barred);
     }
 
     Tombstones withoutQueue(String name, long index) {
-        return new Tombstones(queues.remove(name), maps, index, tails.remove(name), evictedTail, barred.remove(name));
+        return new Tombstones(
+                queues.remove(name), maps, index, tails.remove(name), evictedTail, loadFloor, barred.remove(name));
     }
 
     Tombstones withoutMap(String name, long index) {
-        return new Tombstones(queues, maps.remove(name), index, tails, evictedTail, barred);
+        return new Tombstones(queues, maps.remove(name), index, tails, evictedTail, loadFloor, barred);
     }
 
     /** Records that the settings of a queue or map changed. */
     Tombstones changed(long index) {
-        return new Tombstones(queues, maps, index, tails, evictedTail, barred);
+        return new Tombstones(queues, maps, index, tails, evictedTail, loadFloor, barred);
     }
 
     private static String oldest(Map<String, Long> names) {

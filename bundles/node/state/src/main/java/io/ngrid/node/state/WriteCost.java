@@ -8,7 +8,7 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.StateView;
 
 /**
- * Upper bounds on what a write adds. They depend on the state only through the subscriptions of its topics [Q36].
+ * Upper bounds on what a write adds. They depend on the state only through the subscriptions of its topics [Q36], or the keys of a queue that it changes.
  *
  * @param growth the memory that it adds to queues [Q33]
  * @param bytes the size of its elements, keys and values. A publication counts once for each subscription that it matches, and at least once
@@ -20,6 +20,10 @@ public record WriteCost(long growth, long bytes, long copies) {
     public static WriteCost of(GridState state, Action action) {
         if (action instanceof MapAction) {
             return new WriteCost(0, action.bytes(), 0);
+        }
+        SettingsGrowth change = SettingsGrowth.atMost(state, action);
+        if (change != null) {
+            return new WriteCost(change.bytes(), action.bytes(), 0);
         }
         Footprint footprint = action.footprint(StateView.BLANK);
         WriteCost own = new WriteCost(QueueBudget.growth(footprint), action.bytes(), 0);

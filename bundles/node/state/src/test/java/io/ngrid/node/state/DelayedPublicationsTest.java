@@ -19,7 +19,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -47,7 +47,7 @@ class DelayedPublicationsTest {
 
     @BeforeEach
     void subscribe() {
-        grid.upgradeTo(FeatureLevel.TTL_FROM_DUE_TIME);
+        grid.upgradeTo(ReplayLevels.TTL_FROM_DUE_TIME);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of(TOPIC, "bytes")));
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("s", "bytes").with(SOURCE)));
     }

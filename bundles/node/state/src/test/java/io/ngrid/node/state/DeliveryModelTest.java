@@ -47,7 +47,9 @@ class DeliveryModelTest {
         boolean withOperator = random.nextBoolean();
         int level = !withOperator
                 ? ReplayLevels.DELIVERIES
-                : random.nextBoolean() ? ReplayLevels.ELEMENTS : FeatureLevel.LATEST;
+                : random.nextBoolean()
+                        ? ReplayLevels.ELEMENTS
+                        : random.nextInt(FeatureLevel.OLDEST_SERVED, FeatureLevel.LATEST + 1);
         grid.upgradeTo(level);
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
                 .with(DeliverySettings.UNSET.withMaxDeliveries(maxDeliveries).withStrict(strict))));
@@ -58,7 +60,11 @@ class DeliveryModelTest {
             if (random.nextInt(40) == 0) {
                 grid.advance(random.nextInt(3) * 4_000 * MILLI);
                 boolean planned = random.nextBoolean();
-                model.noOp(grid.now(), planned && level >= ReplayLevels.PLANNED_TRANSFERS);
+                boolean prompt = level >= FeatureLevel.PROMPT_TIMERS;
+                model.noOp(grid.now(), prompt || (planned && level >= ReplayLevels.PLANNED_TRANSFERS));
+                if (prompt) {
+                    model.entry(grid.now());
+                }
                 grid.changeLeader(planned);
             }
             while (grid.state.nextDeadline() <= grid.now()) {
@@ -130,7 +136,7 @@ class DeliveryModelTest {
                         model.deliverNow(dead, sequence),
                         new Result.Done());
             case 3 -> {
-                long moved = model.move(dead, sequence, grid.state.level() >= FeatureLevel.KEPT_PLACES);
+                long moved = model.move(dead, sequence, grid.state.level() >= ReplayLevels.KEPT_PLACES);
                 long created = grid.state.queues().get("q").get().created();
                 expect(
                         grid.run(new ElementAction.Move(queue, created, sequence, "q", new byte[1])),

@@ -23,7 +23,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
@@ -98,7 +97,7 @@ class ElementTest {
     @ParameterizedTest
     @ValueSource(strings = {"offered", "retry", "blocked", "redriven"})
     void moveKeepsTheRemainingDelay(String kind) {
-        grid.upgradeTo(FeatureLevel.KEPT_PLACES);
+        grid.upgradeTo(ReplayLevels.KEPT_PLACES);
         create("q", DeliverySettings.UNSET);
         create("target", DeliverySettings.UNSET);
         byte[] body = Envelope.wrap(bytes("a"), OfferOptions.NONE.withOrderingKey("k"));
@@ -126,7 +125,7 @@ class ElementTest {
 
     @Test
     void moveIsRejectedIfTheElementWouldExpireDuringItsDelay() {
-        grid.upgradeTo(FeatureLevel.KEPT_PLACES);
+        grid.upgradeTo(ReplayLevels.KEPT_PLACES);
         create("q", DeliverySettings.UNSET);
         create("target", DeliverySettings.UNSET.withElementTtl(Duration.ofHours(1)));
         grid.run(new QueueAction.OfferWith("q", bytes("a"), null, 3 * HOUR));

@@ -176,7 +176,8 @@ class FairQueueModelTest {
                 assertThat(replica.expiry().deadlines())
                         .isEqualTo(fair.grid.state.expiry().deadlines());
             }
-            assertThat(fair.grid.state.queuesMemory().bytes())
+            assertThat(fair.grid.state.queuesMemory().bytes()
+                            - fair.grid.state.declarations().memoryBytes())
                     .isEqualTo(fair.grid
                             .state
                             .queues()

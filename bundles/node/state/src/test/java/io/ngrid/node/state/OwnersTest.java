@@ -18,7 +18,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.Owners;
-import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -150,8 +149,6 @@ class OwnersTest {
                 .extracting(MapChange::kind)
                 .containsOnly(MapEvent.Kind.REMOVED);
         grid.changeLeader(false);
-        grid.advance(6 * SECOND);
-        grid.apply(EntryKind.TICK, new byte[0]);
         assertThat(grid.state.map("m").size()).isEqualTo(500);
         assertThat(keysAfter(0)).isEmpty();
     }

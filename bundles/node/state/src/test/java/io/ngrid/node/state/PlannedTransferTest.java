@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which deadlines keep running after a change of leader [Q8]. */
 class PlannedTransferTest {
@@ -33,15 +33,22 @@ class PlannedTransferTest {
     private final TestGrid grid = TestGrid.withSession();
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void onlyDelaysAndTtlsRunAfterAPlannedTransfer(boolean startedAfterIt) throws IOException {
-        create(FeatureLevel.LATEST);
+    @CsvSource({
+        "15, true, false",
+        "15, true, true",
+        "16, true, false",
+        "16, true, true",
+        "16, false, false",
+        "16, false, true"
+    })
+    void onlyDelaysAndTtlsRunInTheGracePeriod(int level, boolean planned, boolean startedAfterIt) throws IOException {
+        create(level);
         if (startedAfterIt) {
-            grid.changeLeader(true);
+            grid.changeLeader(planned);
             startDeadlines();
         } else {
             startDeadlines();
-            grid.changeLeader(true);
+            grid.changeLeader(planned);
         }
         assertThat(expiredAfter(0)).isEmpty();
         assertThat(expiredAfter(3)).containsExactly(TIMERS);
@@ -50,8 +57,8 @@ class PlannedTransferTest {
     }
 
     @Test
-    void plannedTransferDoesNotEndTheGracePeriodOfAnElection() throws IOException {
-        create(FeatureLevel.LATEST);
+    void plannedTransferDoesNotEndTheGracePeriodOfAnElectionAtLevel15() throws IOException {
+        create(FeatureLevel.PROMPT_TIMERS - 1);
         startDeadlines();
         grid.changeLeader(false);
         assertThat(expiredAfter(3)).isEmpty();
@@ -67,6 +74,18 @@ class PlannedTransferTest {
         startDeadlines();
         grid.changeLeader(true);
         assertThat(expiredAfter(4)).isEmpty();
+        assertThat(expiredAfter(2)).startsWith(TIMERS).endsWith(LEASES);
+    }
+
+    @Test
+    void anOutageEndsOnlyDelaysAndTtls() throws IOException {
+        create(FeatureLevel.LATEST);
+        startDeadlines();
+        grid.bridge(60 * SECOND);
+        assertThat(grid.state.readyCount("ttl") + grid.state.map("m").size())
+                .as("after the no-op")
+                .isZero();
+        assertThat(expiredAfter(4)).containsExactly(TIMERS);
         assertThat(expiredAfter(2)).startsWith(TIMERS).endsWith(LEASES);
     }
 

@@ -206,16 +206,29 @@ final class PreservedState {
             same("DeliveryRecord.options", s -> subscription(s).inDeliveryOrder(0, 2), "[4, 3]"),
             same(
                     "ElementOptions.priority",
-                    s -> subscription(s).record(4).options().priority(),
+                    s -> subscription(s)
+                            .record(skipped(subscription(s)) + 4)
+                            .options()
+                            .priority(),
                     9),
             same(
                     "ElementOptions.expires",
-                    s -> left(s, subscription(s).record(3).options().expires()),
+                    s -> left(
+                            s,
+                            subscription(s)
+                                    .record(skipped(subscription(s)) + 3)
+                                    .options()
+                                    .expires()),
                     26),
             new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 1, 0, 0), new Held(0, 1, 0, 1)),
             same(
                     "ElementOptions.due",
-                    s -> left(s, subscription(s).record(5).options().due()),
+                    s -> left(
+                            s,
+                            subscription(s)
+                                    .record(skipped(subscription(s)) + 5)
+                                    .options()
+                                    .due()),
                     36),
             same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
             same(
@@ -235,7 +248,7 @@ final class PreservedState {
             same("GridState.expiry", s -> s.expiry().ordered(), 7),
             same("GridState.expiry", s -> s.expiry().dedupKeys(), 3),
             new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),
-            new Row("GridState.tombstones", s -> jumped(s.tombstones().firstSequence("deleted")), 3, JUMPED, 1),
+            new Row("GridState.tombstones", s -> jumped(s.tombstones().firstSequence("deleted")), 3, JUMPED, JUMPED),
             same("QueueState.settings", s -> queue(s).settings(), QUEUE),
             same("QueueSettings.name", s -> queue(s).settings().name(), "q"),
             same("QueueSettings.codec", s -> letters(s).settings().codec(), "kryo"),
@@ -382,7 +395,12 @@ final class PreservedState {
             same("Entry.time", s -> left(s, keyTimes(s).get(OLD_KEY)), -10),
             same("Entry.time", s -> left(s, keyTimes(s).get(YOUNG_KEY)), -4),
             new Row("Entry.sequence", s -> keyed(s).dedupSequence(YOUNG_KEY), 7, 0),
-            same("DeliveryState.ordering", s -> keyed(s).readyFrom(0, 10), "[2, 7]"),
+            same(
+                    "DeliveryState.ordering",
+                    s -> keyed(s).readyFrom(0, 10).stream()
+                            .map(sequence -> sequence - skipped(keyed(s)))
+                            .toList(),
+                    "[2, 7]"),
             same("OrderingKeys.size", s -> keyed(s).orderedCount(), 5),
             same(
                     "OrderingKeys.keys",
@@ -402,11 +420,11 @@ final class PreservedState {
             same("DeliveryRecord.orderingKey", s -> keyed(s, 6).orderingKey(), hash("b")),
             same(
                     "DeliveryRecord.orderingKey",
-                    s -> s.queue("keyed.dlq").record(1).orderingKey(),
+                    s -> s.queue("keyed.dlq").record(skipped(keyed(s)) + 1).orderingKey(),
                     hash("a")),
             new Row("GridState.locks", s -> s.locks().byName().values().count(s::isHeld), 1, 0, 0),
             new Row("Locks.byName", s -> s.locks().byName().keySet().mkString(), "report", "", ""),
-            new Row("Locks.lastToken", s -> jumped(s.locks().lastToken()), 42, JUMPED, 42),
+            new Row("Locks.lastToken", s -> jumped(s.locks().lastToken()), 42, JUMPED, JUMPED),
             holder("LockState.token", (s, lock) -> lock.token(), 41),
             holder("LockState.holder", (s, lock) -> lock.holder(), HOLDER),
             holder("LockState.node", (s, lock) -> lock.node(), "node-1"),
@@ -560,7 +578,7 @@ final class PreservedState {
     }
 
     private static DeliveryRecord keyed(GridState state, long sequence) {
-        return keyed(state).record(sequence);
+        return keyed(state).record(skipped(keyed(state)) + sequence);
     }
 
     /** The start of each deduplication key's window, oldest first. */
@@ -591,10 +609,15 @@ final class PreservedState {
     }
 
     static long sequence(GridState state, String element) {
-        return queue(state).offered() - ELEMENTS.size() + ELEMENTS.indexOf(element) + 1;
+        return skipped(queue(state)) + queue(state).offered() - ELEMENTS.size() + ELEMENTS.indexOf(element) + 1;
     }
 
-    /** An offline restore chooses its numbers from the clock [M11]. */
+    /** The sequences that an online restore has skipped before the elements of a queue [M11]. */
+    static long skipped(QueueState queue) {
+        return jumped(queue.lowestSequence()).equals(JUMPED) ? queue.tail() - 1 - queue.offered() : 0;
+    }
+
+    /** A restore chooses its numbers from the clock [M11]. */
     private static Object jumped(long number) {
         return number > 1_000_000 ? JUMPED : number;
     }

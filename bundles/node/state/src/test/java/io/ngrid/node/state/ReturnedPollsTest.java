@@ -16,7 +16,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -126,7 +125,7 @@ class ReturnedPollsTest {
 
     @Test
     void theRestOfAPollReturnsOnceAndOnlyWhileItsResultIsStored() {
-        create(FeatureLevel.KEPT_PLACES, DeliverySettings.UNSET);
+        create(ReplayLevels.KEPT_PLACES, DeliverySettings.UNSET);
         LongStream.range(0, 4).forEach(i -> offer(OfferOptions.NONE));
         assertThat(poll("q", 3)).containsExactly(1L, 2L, 3L);
         long poll = grid.state.firstUnsettled(TestGrid.SESSION) - 1;

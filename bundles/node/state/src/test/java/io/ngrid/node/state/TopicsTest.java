@@ -163,7 +163,7 @@ class TopicsTest {
     @Test
     void Q36_elementThatWouldExpireDuringDelayCountsAsExpiredBelowLevel15() {
         TestGrid old = TestGrid.withSession();
-        old.upgradeTo(FeatureLevel.TTL_FROM_DUE_TIME - 1);
+        old.upgradeTo(ReplayLevels.TTL_FROM_DUE_TIME - 1);
         QueueSettings brief = subscription("brief");
         Stream.of(
                         QueueSettings.of(TOPIC, "bytes"),

@@ -64,14 +64,10 @@ class RolloutIT {
     }
 
     @Test
-    void asksWhetherThePodMayStopUnlessItsImageIsTooOld() throws Exception {
+    void asksWhetherThePodMayStop() throws Exception {
         write("obstacle", "FAIL stop node-0 is far behind");
         assertThat(rollout(1, "--timeout", "0")).contains("ngrid-1 may not stop now", "node-0 is far behind");
         assertThat(deleted()).isEmpty();
-
-        write("obstacle", "usage: ngrid-check [--ready] [CHECK]...     as in: ngrid-check state");
-        rollout(0);
-        assertThat(deleted()).hasSize(3);
     }
 
     @Test

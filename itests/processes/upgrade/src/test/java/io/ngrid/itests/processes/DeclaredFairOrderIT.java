@@ -1,19 +1,24 @@
 package io.ngrid.itests.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** This build opens the directories in which a program of release 1.12.0 has declared {@code order = fair} at feature level 14. */
 class DeclaredFairOrderIT {
@@ -42,6 +47,34 @@ class DeclaredFairOrderIT {
                     .containsEntry("order", "fair")
                     .containsEntry("key.rate", "5/1s");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"level-14.zip, false", "level-14.zip, true", "raised.zip, false", "raised.zip, true"})
+    void theDeclaredOrderAppliesAtLevel16(String fixture, boolean declaredBeforeTheRise) throws IOException {
+        try (NGridNode node = start(fixture)) {
+            if (declaredBeforeTheRise) {
+                declare(node);
+            }
+            ((NodeView) node).upgrade(false);
+            await().until(() -> node.featureLevel() == FeatureLevel.SAFE_DECLARATIONS);
+            declare(node);
+
+            await().untilAsserted(() -> DECLARED.forEach(name -> assertThat(
+                            node.queueSettings(name).orElseThrow().deliveries().options())
+                    .as(name)
+                    .isEqualTo(declared(name).options())));
+        }
+    }
+
+    private static void declare(NGridNode node) {
+        DECLARED.forEach(name -> node.queue(QueueSettings.of(name, "string").with(declared(name)), Codecs.string())
+                .add("job"));
+    }
+
+    private static DeliverySettings declared(String queue) {
+        DeliverySettings fair = DeliverySettings.UNSET.withOption("order", "fair");
+        return queue.equals("rated") ? fair.withOption("key.rate", "5/1s") : fair;
     }
 
     private static List<String> queues(NGridNode node) {

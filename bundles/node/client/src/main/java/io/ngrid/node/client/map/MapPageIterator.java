@@ -6,7 +6,6 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
@@ -44,15 +43,13 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
     MapPageIterator(String map, ClusterCalls calls, ClusterMap.Local local) {
         this.map = map;
         this.calls = calls;
-        if (calls.level() >= FeatureLevel.SMALL_MAP_READS) {
-            GridClient.ReadResult first = calls.read(new Query.SmallMap(map));
-            if (first.answer() instanceof Answer.Page all) {
-                page = all;
-                return;
-            }
-            snapshot = local.stateSoonIncluding(
-                    Failures.expect(Answer.Count.class, first).value());
+        GridClient.ReadResult first = calls.read(new Query.SmallMap(map));
+        if (first.answer() instanceof Answer.Page all) {
+            page = all;
+            return;
         }
+        snapshot = local.stateSoonIncluding(
+                Failures.expect(Answer.Count.class, first).value());
         page = read(null);
         if (snapshot == null && isFull(page)) {
             // Another read, because the index of a page may precede the caller's own asynchronous writes.

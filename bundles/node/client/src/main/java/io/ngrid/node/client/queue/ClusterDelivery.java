@@ -27,7 +27,6 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.Settlement;
 import java.time.Duration;
@@ -399,7 +398,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public void release(Duration delay) {
         long nanos = DurationLimits.delay(delay);
-        if (nanos == 0 || envelope.orderingKey() == null || client.level() < FeatureLevel.FAIR_QUEUES) {
+        if (nanos == 0 || envelope.orderingKey() == null) {
             backOff(delay);
             return;
         }

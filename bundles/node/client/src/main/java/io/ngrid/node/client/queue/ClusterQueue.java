@@ -37,7 +37,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.LabelledScan;
 import io.ngrid.spi.gateway.Settlement;
 import io.ngrid.spi.view.Audit;
@@ -241,18 +240,23 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public OfferResult offer(E element, OfferOptions options) {
-        return OptionActions.result(send(selected(offerWith(element, options))));
+        return result(send(selected(offerWith(element, options))));
     }
 
     @Override
     public OfferResult offer(E element, OfferOptions options, Duration timeout) throws InterruptedException {
-        return OptionActions.result(
-                sendWithin(selected(offerWith(element, options)), DurationLimits.saturatedNanos(timeout)));
+        return result(sendWithin(selected(offerWith(element, options)), DurationLimits.saturatedNanos(timeout)));
     }
 
     @Override
     public CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
-        return sendAsync(selected(offerWith(element, options)), OptionActions::result);
+        return sendAsync(selected(offerWith(element, options)), this::result);
+    }
+
+    /** The number of a publication in its topic would name another element in a subscription. */
+    private OfferResult result(WriteResult response) {
+        OfferResult result = OptionActions.result(response);
+        return Names.isTopic(name) ? new OfferResult(result.status(), 0) : result;
     }
 
     @Override
@@ -534,12 +538,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private QueueDrain.Taken<E> take(int max) {
         if (max == 0) {
-            return new QueueDrain.Taken<>(List.of(), null, PolledBatch.FINAL);
-        }
-        if (calls.level() < FeatureLevel.KEPT_PLACES) {
-            WriteResult response = pollNow(max);
-            drainSize.onPolled(response.bodies());
-            return taken(batch(response, true), PolledBatch.FINAL);
+            return new QueueDrain.Taken<>(List.of(), null, PolledBatch.EMPTY);
         }
         ReturnableBatch returnable = new ReturnableBatch(name, client, calls);
         try {
@@ -646,8 +645,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public @Nullable E peek() {
-        List<E> head =
-                client.level() < FeatureLevel.FAIR_QUEUES ? browse(0, 1) : decoded(calls.read(new Query.Head(name)));
+        List<E> head = decoded(calls.read(new Query.Head(name)));
         return head.isEmpty() ? null : head.getFirst();
     }
 

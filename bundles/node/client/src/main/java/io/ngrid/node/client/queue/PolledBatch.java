@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The decoded elements of one poll of a drain, until the drain has added them to its target. */
 interface PolledBatch {
-    /** A batch whose elements cannot return. */
-    PolledBatch FINAL = first -> new Returned(0, false, null);
+    /** A batch without elements. */
+    PolledBatch EMPTY = first -> new Returned(0, false, null);
 
     /**
      * What the cluster has taken back.

@@ -97,7 +97,7 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
         DeliverySettings source = source(filter);
         ensureCreated();
         catalog.subscribe(queue.with(source), bundle);
-        return node.queue(queue, codec);
+        return node.queue(queue.name(), codec);
     }
 
     @Override

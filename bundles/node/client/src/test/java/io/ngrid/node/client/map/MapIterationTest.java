@@ -10,7 +10,6 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.held.EntryOwner;
 import java.util.ArrayList;
@@ -69,13 +68,6 @@ class MapIterationTest {
 
         assertThat(new ArrayList<>(map.keySet())).containsExactly("large", "pending");
         assertThat(replica.awaitedIndex).isEqualTo(grid.state().appliedIndex());
-    }
-
-    @Test
-    void anOlderLeaderIsAskedOnlyWhatItUnderstands() {
-        grid.startAt(FeatureLevel.SMALL_MAP_READS - 1);
-
-        assertThat(queriesOfIteration(1_500, 100)).isNotEmpty().noneMatch(Query.SmallMap.class::isInstance);
     }
 
     private ClusterMap<String, String> open() {

@@ -8,7 +8,6 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
-import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -64,16 +63,6 @@ class UpdateExpiryTest {
         assertThat(map.get("k")).isEqualTo("new");
         grid.advanceLogTime(TTL);
         assertThat(map).isEmpty();
-    }
-
-    @ParameterizedTest
-    @MethodSource("updates")
-    void anEarlierLevelMakesTheEntryPermanentAsItsOtherNodesDo(Update update) {
-        grid.startAt(FeatureLevel.KEPT_EXPIRY - 1);
-
-        updateAfterNineMinutes(update);
-
-        assertThat(map.get("k")).isEqualTo("new");
     }
 
     @Test

@@ -24,7 +24,6 @@ import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -240,7 +239,7 @@ class ClusterQueueTest {
     @Test
     void deadLettersThatAnEarlierLevelHasOrphanedCanBeDeleted() {
         grid.startWithOldData(
-                FeatureLevel.OLDEST_SERVED,
+                ReplayLevels.ORPHANED_DEAD_LETTERS - 1,
                 creation("old", "string"),
                 creation("letters", "bytes"),
                 new CatalogAction.DeleteQueue("old", "letters", false));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a delivery knows of its lease. The node's clock and log time are advanced separately. */
@@ -184,21 +185,29 @@ class DeliveryLeaseTest {
                 .state();
     }
 
-    /** The cluster would not expire a released element yet, but deliver it again [Q8]. */
-    @Test
-    void timeToLiveWaitsForTheGracePeriodOfANewLeader() throws Exception {
+    /** At level 15, the cluster would not expire a released element yet, but deliver it again [Q8]. */
+    @ParameterizedTest
+    @CsvSource({"15, HELD", "16, EXPIRED"})
+    void timeToLiveWaitsForTheGracePeriodOnlyAtLevel15(int level, Standing inGracePeriod) throws Exception {
         QueueSettings expiring =
                 QueueSettings.of("jobs", "string").with(DeliverySettings.UNSET.withElementTtl(Duration.ofSeconds(1)));
-        grid.client
-                .write(new CatalogAction.DefineQueue(expiring, true), grid.timeoutNanos)
-                .join();
-        DeliveryRef id = ref(deliver(LEASE));
-        GridState before = grid.state();
+        DeliveryRef id;
+        GridState before;
+        try (OneNodeGrid atLevel = new OneNodeGrid()) {
+            atLevel.startAt(level);
+            atLevel.client
+                    .write(new CatalogAction.DefineQueue(expiring, false), atLevel.timeoutNanos)
+                    .join();
+            ClusterQueue<String> jobs = atLevel.queue("jobs");
+            jobs.offer("a");
+            id = ref(jobs.receive(Duration.ZERO, LEASE).orElseThrow());
+            before = atLevel.state();
+        }
         GridState elected = afterElection(before);
         long soon = before.time() + Duration.ofSeconds(2).toNanos();
         long later = before.time() + Duration.ofSeconds(5).toNanos();
         assertThat(DeliveryStanding.of(before, id, () -> soon)).isEqualTo(Standing.EXPIRED);
-        assertThat(DeliveryStanding.of(elected, id, () -> soon)).isEqualTo(Standing.HELD);
+        assertThat(DeliveryStanding.of(elected, id, () -> soon)).isEqualTo(inGracePeriod);
         assertThat(DeliveryStanding.of(elected, id, () -> later)).isEqualTo(Standing.EXPIRED);
     }
 }

@@ -18,7 +18,6 @@ import io.ngrid.node.client.Application;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ class QueueDrainTest {
             if (!moved.isEmpty()) {
                 throw outage;
             }
-            return new QueueDrain.Taken<>(List.of("1"), null, PolledBatch.FINAL);
+            return new QueueDrain.Taken<>(List.of("1"), null, PolledBatch.EMPTY);
         };
         QueueDrain<String> drain = new QueueDrain<>("q", source, new QueueDrain.BatchSize(), moved);
 
@@ -220,25 +219,9 @@ class QueueDrainTest {
                 .noneMatch(run -> run.result() instanceof Result.Polled);
     }
 
-    @Test
-    void exceptionCarriesTheRestBelowTheFeatureLevel() {
-        grid.startAt(FeatureLevel.KEPT_PLACES - 1);
-        fillForOnePoll("1", "2", "no", "4");
-        List<String> rejecting = rejecting(() -> {});
-        assertThatThrownBy(() -> queue.drainTo(rejecting))
-                .isInstanceOfSatisfying(
-                        DrainException.class, e -> assertThat(e.elements()).isEqualTo(List.of("no", "4")))
-                .hasMessageContaining("invalid element")
-                .hasCauseInstanceOf(ClassCastException.class);
-        assertThat(rejecting).containsExactly("1", "2");
-        assertThat(queue).isEmpty();
-    }
-
     /** The collection's failure must not hide an undecodable element. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void exceptionAlsoReportsUndecodableElements(boolean returns) {
-        grid.startAt(returns ? FeatureLevel.KEPT_PLACES : FeatureLevel.KEPT_PLACES - 1);
+    @Test
+    void exceptionAlsoReportsUndecodableElements() {
         queue.addAll(List.of("bad", "b"));
         Codec<String> reader = new Codec<>() {
             @Override
@@ -267,10 +250,10 @@ class QueueDrainTest {
                 (worker, listener) -> {},
                 Application.UNTRACKED);
         assertThatThrownBy(() -> other.drainTo(Arrays.asList())).isInstanceOfSatisfying(DrainException.class, e -> {
-            assertThat(e.elements()).isEqualTo(returns ? List.of() : List.of("b"));
+            assertThat(e.elements()).isEmpty();
             assertThat(e.getSuppressed()).singleElement().isInstanceOf(CodecException.class);
         });
-        assertThat(queue.pollBatch(9)).isEqualTo(returns ? List.of("b") : List.of());
+        assertThat(queue.pollBatch(9)).containsExactly("b");
         assertThat(queue.deadLetters(0, 9)).hasSize(1);
     }
 

@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.node.command.Action;
-import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.spi.FeatureLevel;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The proxy sends no action that the previous release cannot read [U1]. */
 class ActionLevelsTest {
-    private static final Action NEWER = new ElementAction.ReturnRest("q", 1, List.of(1L));
+    private static final Action NEWER = new RestoreAction.RaiseNumbers(1);
 
     private final ProxyScript script = new ProxyScript();
 
@@ -24,7 +23,7 @@ class ActionLevelsTest {
 
     @Test
     void writeAboveTheLevelFailsWithTheNodesToUpgradeAndLaterWritesContinue() {
-        script.olderNodes = "n2 supports level 14: upgrade it";
+        script.olderNodes = "n2 supports level 15: upgrade it";
         script.connected();
 
         PendingWrite before = script.offer("a");
@@ -33,8 +32,8 @@ class ActionLevelsTest {
 
         assertThat(errorOf(refused))
                 .isExactlyInstanceOf(NotExecutedException.class)
-                .hasMessage("not executed: this call needs feature level 15, and the cluster is at 14: "
-                        + "n2 supports level 14: upgrade it");
+                .hasMessage("not executed: this call needs feature level 16, and the cluster is at 15: "
+                        + "n2 supports level 15: upgrade it");
         assertThat(script.sent()).containsExactly("write 1 floor 1 offer a", "write 2 floor 1 offer b");
         script.executed(1);
         script.executed(2);
@@ -59,7 +58,7 @@ class ActionLevelsTest {
         script.connected();
         script.executed(1);
 
-        assertThat(errorOf(refused)).hasMessageContaining("level 15");
+        assertThat(errorOf(refused)).hasMessageContaining("level 16");
         assertThat(after).isCompleted();
     }
 

@@ -123,7 +123,8 @@ final class LinearizableReads {
         } else if (pending.request instanceof Request.Read read
                 && !pending.answered
                 && !backlog.isFull(pending.from)
-                && seesEarlierWrites(read, state)) {
+                && seesEarlierWrites(read, state)
+                && !state.awaitsExpiry(read.query())) {
             remove(pending, read);
             pending.answered = true;
             Query query = read.query();

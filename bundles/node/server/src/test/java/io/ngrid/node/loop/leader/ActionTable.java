@@ -463,7 +463,18 @@ final class ActionTable {
                     15,
                     new DeclarationAction.DeclareMap(EXPIRING, new Declaration("n", DIGEST, List.of("ttl")))),
             row("release-key", 15, new DeliveryAction.Release(IN_FLIGHT, MINUTE)),
-            row("restore-declarations", 15, new DeclarationAction.Restore(true, "m", DECLARED)));
+            row("restore-declarations", 15, new DeclarationAction.Restore(true, "m", DECLARED)),
+            row("raise-numbers", 16, new RestoreAction.RaiseNumbers(1_000)),
+            row(
+                    "declare-queue-with-nodes",
+                    16,
+                    new DeclarationAction.DeclareQueue(
+                            QUEUE, new Declaration("n file", null, List.of(), List.of("n")))),
+            row(
+                    "declare-map-with-nodes",
+                    16,
+                    new DeclarationAction.DeclareMap(
+                            EXPIRING, new Declaration("n", DIGEST, List.of("ttl"), List.of("m", "n")))));
 
     /** Names the ready element 3. */
     private static Action bulk(Change change, String target, List<byte[]> bodies) {

@@ -61,6 +61,8 @@ public final class StateCodec {
     private static final int FIFTH_FORMAT = 7;
     /** Adds the records of declarations. */
     private static final int SIXTH_FORMAT = 8;
+    /** Adds the floor of the last online restore or import. */
+    private static final int SEVENTH_FORMAT = 9;
 
     private StateCodec() {}
 
@@ -88,6 +90,9 @@ public final class StateCodec {
             if (format >= FOURTH_FORMAT) {
                 names(header, state.tombstones().tails());
                 header.varint(state.tombstones().evictedTail());
+                if (format >= SEVENTH_FORMAT) {
+                    header.varint(state.tombstones().loadFloor());
+                }
                 if (format >= FIFTH_FORMAT) {
                     header.strings(state.tombstones().barred().toJavaList());
                 }
@@ -148,7 +153,10 @@ public final class StateCodec {
     }
 
     private static int format(int level) {
-        if (level >= FeatureLevel.DECLARATIONS) {
+        if (level >= FeatureLevel.RAISED_SEQUENCES) {
+            return SEVENTH_FORMAT;
+        }
+        if (level >= ReplayLevels.DECLARATIONS) {
             return SIXTH_FORMAT;
         }
         if (level >= ReplayLevels.PROVENANCE) {
@@ -193,9 +201,9 @@ public final class StateCodec {
 
     static Header readHeader(DataInput in) throws IOException {
         int format = in.readUnsignedByte();
-        if (format < FIRST_FORMAT || format > SIXTH_FORMAT) {
+        if (format < FIRST_FORMAT || format > SEVENTH_FORMAT) {
             throw new IllegalArgumentException(
-                    "state has format " + format + ", supported are " + FIRST_FORMAT + " to " + SIXTH_FORMAT);
+                    "state has format " + format + ", supported are " + FIRST_FORMAT + " to " + SEVENTH_FORMAT);
         }
         boolean third = format >= THIRD_FORMAT;
         ByteReader header = Blocks.read(in);
@@ -290,6 +298,7 @@ public final class StateCodec {
                     in.varint(),
                     names(in),
                     in.sequence(),
+                    format >= SEVENTH_FORMAT ? in.varint() : 0,
                     TreeSet.ofAll(format >= FIFTH_FORMAT ? in.strings() : List.of()));
         }
         return format >= SECOND_FORMAT ? new Tombstones(names(in), names(in), in.varint()) : Tombstones.NONE;

@@ -1,6 +1,6 @@
 package io.ngrid.node.state.queue;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class DeliveryLimits {
         return rate == null
                 ? queue
                 : queue.with(queue.deliveries()
-                        .with(queue.deliveries().grants().after(rate, count, now, level >= FeatureLevel.LATE_GRANTS)));
+                        .with(queue.deliveries().grants().after(rate, count, now, level >= ReplayLevels.LATE_GRANTS)));
     }
 
     /**

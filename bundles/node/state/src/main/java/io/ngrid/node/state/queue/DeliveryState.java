@@ -62,7 +62,7 @@ record DeliveryState(
                 + 16L * offerTimes.times().length
                 + sizes.bySequence().memoryBytes()
                 + ordering.memoryBytes()
-                + fairness.memoryBytes()
+                + fairness.memoryBytes(ordering)
                 + dedup.byAge().memoryBytes();
     }
 

@@ -57,8 +57,13 @@ record Fairness(
         return rate == null ? 0 : grants.of(key).due(rate);
     }
 
-    long memoryBytes() {
-        return limits == null ? 0 : rotation.memoryBytes() + grants.byKey().memoryBytes() + slots.memoryBytes();
+    /** Includes the turns that a conversion has yet to add, so that offers cannot take their memory [Q33]. */
+    long memoryBytes(OrderingKeys ordering) {
+        if (limits == null) {
+            return 0;
+        }
+        long reserved = conversion.isDone() ? 0 : rotation.growthTo(ordering.keyCount());
+        return rotation.memoryBytes() + reserved + grants.byKey().memoryBytes() + slots.memoryBytes();
     }
 
     /** Adopts the settings of a queue. Its elements may be too many to visit in one entry, so this only starts their conversion. */

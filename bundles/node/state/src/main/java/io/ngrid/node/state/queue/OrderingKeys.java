@@ -112,6 +112,11 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
         return alone.memoryBytes() + keys.aggregate() + arrivals.memoryBytes();
     }
 
+    /** The number of keys that have an element. */
+    int keyCount() {
+        return alone.size() + keys.size();
+    }
+
     /** The record with which a new element must wait, or null if its key has no other element. */
     @Nullable
     DeliveryRecord blocked(DeliveryRecord record) {

@@ -250,6 +250,11 @@ public final class QueueState {
                 && (limit == null || bytes <= limit - deliveries.sizes().bytes());
     }
 
+    /** The total size of the elements that were offered while the queue had a capacity in bytes. */
+    public long recordedBytes() {
+        return deliveries.sizes().bytes();
+    }
+
     /** Whether an offer of the given size finds the queue at its capacity, and displaces older elements. */
     public boolean dropsFor(long bytes) {
         return settings.fullPolicy() == FullPolicy.DROP_OLDEST && !hasRoom(1, bytes);
@@ -377,6 +382,26 @@ public final class QueueState {
         return count;
     }
 
+    /** Whether a TTL would end an element before its next delivery. Visits the records up to the first such element. */
+    public boolean wouldExpire(long ttlNanos, long now) {
+        for (long first = elementFrom(0), end; first != Long.MAX_VALUE; first = elementFrom(end)) {
+            DeliveryRecord record = record(first);
+            end = record == null ? expiryRunEnd(first) : first + 1;
+            long start = ttlStart(first, record);
+            long due = record == null
+                    ? now
+                    : switch (record.status()) {
+                        case READY, IN_FLIGHT -> now;
+                        case DELAYED, RETURNED, BLOCKED ->
+                            record.deadline() == DeliveryRecord.NO_DEADLINE ? now : Math.max(now, record.deadline());
+                    };
+            if ((record == null || !record.ttlExempt()) && (start == Long.MAX_VALUE ? now : start) + ttlNanos <= due) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The log time at which the TTL of an element without a record expires; {@link DeliveryRecord#NO_DEADLINE} if it has none. */
     public long expiry(long sequence) {
         return ttlNanos() == 0 ? DeliveryRecord.NO_DEADLINE : ttlEnd(offeredBy(sequence));
@@ -443,9 +468,23 @@ public final class QueueState {
                         .toList();
     }
 
+    /** Whether a change of its settings has left work that takes several entries [Q50] [Q60]. */
+    public boolean isAdapting() {
+        return excessDeadLetters() > 0 || isConverting();
+    }
+
+    /** Whether a time to live has ended by the given time for an element that its deadline has yet to remove. */
+    public boolean hasExpiredBy(long time) {
+        if (firstExpired(time) != Long.MAX_VALUE) {
+            return true;
+        }
+        long next = ttlNanos() == 0 ? Long.MAX_VALUE : nextToExpire();
+        return (next != Long.MAX_VALUE && expiry(next) <= time) || firstExpiredPublication(time) != Long.MAX_VALUE;
+    }
+
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
-        if (excessDeadLetters() > 0 || isConverting()) {
+        if (isAdapting()) {
             return 0; // overdue, so that ticks finish what one entry could not [Q50] [Q60]
         }
         long end = Math.min(deliveries.earliestDeadline(), options().expiries().aggregate());

@@ -38,6 +38,15 @@ record Rotation(
 
     private static final int TURN_BITS = 56;
 
+    /** What a key takes in the pages of all three collections. */
+    private static final long PACKED_KEY_BYTES = 30;
+
+    /** What it takes in addition while it is an object in {@link #keys}. */
+    private static final long UNPACKED_KEY_BYTES = 80;
+
+    /** The same for {@link #order} and {@link #keyed}. */
+    private static final long UNPACKED_TURN_BYTES = 110;
+
     /** @param notBefore the log time from which its rate and its hold allow a delivery. Until then, the key keeps its place */
     record Turn(long sequence, long notBefore) {}
 
@@ -100,6 +109,17 @@ record Rotation(
             bytes += set.memoryBytes();
         }
         return bytes;
+    }
+
+    /** Estimates the memory that it gains until it has a number of keys. */
+    long growthTo(int keyCount) {
+        return Math.max(0, estimate(keyCount) - estimate(keys.size()));
+    }
+
+    private static long estimate(int keyCount) {
+        return keyCount * PACKED_KEY_BYTES
+                + Math.min(keyCount, PackedMap.MAX_RECENT_IF_SCATTERED) * UNPACKED_KEY_BYTES
+                + Math.min(keyCount, PackedMap.MAX_RECENT) * UNPACKED_TURN_BYTES;
     }
 
     /** See {@link io.ngrid.node.collect.SequenceTree#editing}. */
