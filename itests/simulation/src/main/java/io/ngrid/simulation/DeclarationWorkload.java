@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class DeclarationWorkload {
     private static final String QUEUE = "declared";
     private static final String BACKLOG = "declared-backlog";
+    private static final Duration BACKLOG_TTL = Duration.ofSeconds(1);
     private static final long MILLI = 1_000_000;
     private static final int INSTANCES = 3;
 
@@ -153,9 +154,9 @@ final class DeclarationWorkload {
         if (!created) {
             return new Step(node, new CatalogAction.CreateQueue(settings(null)), null);
         }
-        int kind = random.nextInt(11);
+        int kind = random.nextInt(12);
         int instance = random.nextInt(INSTANCES);
-        if (kind == 10 && isCurrent(node)) {
+        if (kind >= 10 && isCurrent(node) && (backlogSteps < 2 || hasOldBacklog(node))) {
             return new Step(node, nextForBacklog(), expected);
         }
         if (kind < 2 && deployed[instance] != 0 && target != UNLIMITED) {
@@ -178,19 +179,23 @@ final class DeclarationWorkload {
         return node.client().level() >= FeatureLevel.SAFE_DECLARATIONS;
     }
 
+    private static boolean hasOldBacklog(SimulatedNode node) {
+        GridState state = Objects.requireNonNull(node.client().state());
+        QueueState backlog = Objects.requireNonNull(state.queue(BACKLOG));
+        return backlog.offeredBy(backlog.lowestSequence()) < state.time() - BACKLOG_TTL.toNanos();
+    }
+
     /** Creates the queue and its element, and then declares a TTL that must wait, together with another key that must apply. */
     private Action nextForBacklog() {
         QueueSettings plain = QueueSettings.of(BACKLOG, "bytes");
         return switch (++backlogSteps) {
             case 1 -> new CatalogAction.CreateQueue(plain);
-            case 2 ->
-                new QueueAction.OfferDelayed(
-                        BACKLOG, List.of(new byte[1]), Duration.ofDays(300).toNanos());
+            case 2 -> new QueueAction.Offer(BACKLOG, List.of(new byte[1]));
             default -> {
                 cluster.monitor().reached(CoordinationCase.DECLARATION_KEPT_BACKLOG);
                 yield new DeclarationAction.DeclareQueue(
                         plain.with(DeliverySettings.UNSET
-                                .withElementTtl(Duration.ofSeconds(1))
+                                .withElementTtl(BACKLOG_TTL)
                                 .withMaxDeliveries(backlogSteps)),
                         declaration(RUNNING.getFirst(), List.of("element.ttl", "max.deliveries"))
                                 .withRunning(RUNNING));

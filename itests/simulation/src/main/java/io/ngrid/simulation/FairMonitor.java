@@ -12,7 +12,6 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.simulation.ModelElement.Content;
-import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryOrder;
@@ -80,7 +79,7 @@ final class FairMonitor {
         }
         long bridged = clock.advance(entry, monitor.levels.committed() >= ReplayLevels.DELIVERIES, timersContinue);
         elements.values().forEach(element -> element.leaseEnd += bridged); // [T5]
-        if (entry.kind() != EntryKind.NO_OP && clock.processesDeadlines()) {
+        if (clock.processesDeadlines(entry, monitor.levels.committed())) {
             for (ModelElement element : elements.values()) {
                 if (element.isInFlight() && clock.hasLeaseEnded(element.leaseEnd)) {
                     keyOf(element).endLease(element);

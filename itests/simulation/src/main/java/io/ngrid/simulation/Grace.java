@@ -4,7 +4,7 @@ package io.ngrid.simulation;
 record Grace(long start, long end) {
     static final Grace NONE = new Grace(0, 0);
 
-    private static final long NANOS = 5 * SimulatedCluster.SECOND;
+    static final long NANOS = 5 * SimulatedCluster.SECOND;
 
     Grace restarted(long before, long now) {
         return new Grace(before < end ? start : before, now + NANOS);

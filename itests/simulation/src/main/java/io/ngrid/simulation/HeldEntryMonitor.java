@@ -19,6 +19,8 @@ import io.ngrid.node.state.map.Owners;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,6 +89,10 @@ final class HeldEntryMonitor {
     void beforeActions(LogEntry entry, ApplyResult applied) {
         index = entry.index();
         time = entry.time();
+        if (entry.kind() == EntryKind.NO_OP) {
+            boolean postponesTimers = monitor.levels.committed() < FeatureLevel.PROMPT_TIMERS;
+            resumeOwners(postponesTimers || EpochStart.isPlanned(entry) ? 0 : Grace.NANOS);
+        }
         for (Event event : eventsOf(applied)) {
             if (event.kind == MapEvent.Kind.EXPIRED) {
                 Value value = values.get(event.key);
@@ -95,9 +101,7 @@ final class HeldEntryMonitor {
                 change(event.key, MapEvent.Kind.EXPIRED, null);
             }
         }
-        if (entry.kind() == EntryKind.NO_OP) {
-            resumeOwners();
-        } else if (values.values().stream().anyMatch(this::outlivesItsOwner)) {
+        if (values.values().stream().anyMatch(this::outlivesItsOwner)) {
             adoptDetachments(entry);
         }
     }
@@ -125,16 +129,17 @@ final class HeldEntryMonitor {
     }
 
     /** The workload's leases are shorter than the grace period, so a planned transfer gives a full lease too. */
-    private void resumeOwners() {
+    private void resumeOwners(long minNanos) {
         if (owners.values().stream().anyMatch(term -> term.deadline <= time)) {
             monitor.reached(CoordinationCase.OWNER_SURVIVED_OUTAGE);
         }
-        owners.replaceAll((id, term) -> new Term(term.leaseNanos, Math.max(term.deadline, after(term.leaseNanos))));
+        owners.replaceAll((id, term) ->
+                new Term(term.leaseNanos, Math.max(term.deadline, after(Math.max(minNanos, term.leaseNanos)))));
         values.replaceAll((key, value) -> {
             Term term = owners.get(value.owner);
             return term == null || value.deadline == StoredValue.NO_DEADLINE
                     ? value
-                    : value.until(Math.max(value.deadline, after(term.leaseNanos)));
+                    : value.until(Math.max(value.deadline, after(Math.max(minNanos, term.leaseNanos))));
         });
     }
 

@@ -12,7 +12,6 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.simulation.ModelElement.Content;
-import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Mark;
@@ -91,7 +90,7 @@ final class MessagingModel {
                     MessagingCase.TEMPORARY_SURVIVED_DOWNTIME);
         }
         boolean changed = bridged > 0;
-        if (entry.kind() != EntryKind.NO_OP && clock.processesDeadlines()) {
+        if (clock.processesDeadlines(entry, level)) {
             for (Map.Entry<String, Owner> owner : new TreeMap<>(owners).entrySet()) {
                 if (clock.hasLeaseEnded(owner.getValue().until)) {
                     cases.add(MessagingCase.TEMPORARY_EXPIRED);

@@ -2,6 +2,7 @@ package io.ngrid.simulation;
 
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 
 /** The log time of the current entry, and the rules for when a deadline takes effect [Q7] [Q8]. */
@@ -48,7 +49,7 @@ final class ModelClock {
         return now >= leases.earliestEffect(end);
     }
 
-    boolean processesDeadlines() {
-        return now >= timers.end();
+    boolean processesDeadlines(LogEntry entry, int level) {
+        return now >= timers.end() && (entry.kind() != EntryKind.NO_OP || level >= FeatureLevel.PROMPT_TIMERS);
     }
 }
