@@ -92,7 +92,7 @@ class FaithfulMoveIT {
             broker.samples("sendAll", true, queue);
             Object originals = broker.samples("describe", false, queue);
 
-            assertThat(new Mover(broker.arguments(), ngridPort()).run(0, queue))
+            assertThat(new Mover(broker.arguments(), ngridPort()).run(3, queue))
                     .contains("not verified")
                     .doesNotContain("done");
             assertThat(copies(queue)).hasSize(2 * Samples.all().size()).isEqualTo(originals);
@@ -203,13 +203,13 @@ class FaithfulMoveIT {
                 "artemis, own, own"
     })
     void anyFormResumesAnInterruptedRun(String name, String first, String second) throws Exception {
-        assertThat(interruptAndResume(brokers.get(name), first, second)).contains(", done\n");
+        assertThat(interruptAndResume(brokers.get(name), first, second, 0)).contains(", done\n");
     }
 
     @Test
     void bothFormsAgreeOnTheIdsOfConvertedMessages() throws Exception {
         try (OldBroker broker = OldBroker.restrictedActiveMq(directory.resolve("converting"))) {
-            interruptAndResume(broker, "amqp", "own");
+            interruptAndResume(broker, "amqp", "own", 3);
         }
     }
 
@@ -225,7 +225,7 @@ class FaithfulMoveIT {
     }
 
     /** Returns the output of the second run. */
-    private String interruptAndResume(OldBroker broker, String first, String second) throws Exception {
+    private String interruptAndResume(OldBroker broker, String first, String second, int status) throws Exception {
         Map<String, Mover> forms = Map.of(
                 "own",
                 own(broker),
@@ -248,7 +248,7 @@ class FaithfulMoveIT {
         List<String> copies = copies(queue);
         assertThat(broker.sizes().of(queue)).isEqualTo(8);
 
-        String output = forms.get(second).run(0, queue, "--resume");
+        String output = forms.get(second).run(status, queue, "--resume");
         assertThat(output).contains("moved 8 messages");
         assertThat(copies(queue)).containsExactlyElementsOf(copies).hasSize(8);
         return output;
@@ -325,10 +325,10 @@ class FaithfulMoveIT {
 
             for (Mover form : List.of(own(broker), amqp(broker))) {
                 Samples.send(broker.factory(), queue, "text-empty");
-                assertThat(form.run(0, queue))
+                assertThat(form.run(3, queue))
                         .contains("moved 1 messages", "not verified")
                         .doesNotContain("done");
-                assertThat(form.run(1, "held")).contains("The old queue is not empty");
+                assertThat(form.run(1, "held", queue)).contains("The old queue is not empty", "not verified");
             }
             assertThat(broker.sizes().of("held")).isOne();
         }

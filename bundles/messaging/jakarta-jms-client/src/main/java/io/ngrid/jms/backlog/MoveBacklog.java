@@ -30,7 +30,8 @@ public final class MoveBacklog {
             unavailable, or as "INCOMPLETE". After a rehearsal, run ngrid:queue-purge ngrid.backlog.
 
             The logins are in the variables BROKER_USER, BROKER_PASSWORD, NGRID_USER and NGRID_PASSWORD.
-            The status is 0 if all queues were moved, 1 if not, and 2 for invalid arguments.""";
+            The status is 0 if all queues are done, 1 if a move has failed, 2 for invalid arguments, and 3 if the
+            worst result is "not verified".""";
 
     /** Both systems admit it once, so a run starts only when the previous one has released its messages. */
     private static final String CLIENT_ID = "ngrid-move-backlog";
@@ -46,7 +47,7 @@ public final class MoveBacklog {
             return;
         }
         try {
-            System.exit(run(Arguments.parse(arguments)) ? 0 : 1);
+            System.exit(run(Arguments.parse(arguments)).exitStatus);
         } catch (IllegalArgumentException e) {
             Errors.print("ngrid-move-backlog: " + e.getMessage() + "\n" + USAGE);
             System.exit(2);
@@ -56,22 +57,23 @@ public final class MoveBacklog {
         }
     }
 
-    private static boolean run(Arguments arguments) throws JMSException {
+    private static QueueMove.Outcome run(Arguments arguments) throws JMSException {
         Path client = arguments.client();
         Broker broker = client == null ? new AmqpBroker(arguments.broker()) : new OwnClient(client, arguments.broker());
         // Each send waits, so that an error names the message that NGrid has refused.
         String nodes = arguments.nodes() + (arguments.nodes().contains("?") ? "&" : "?") + "jms.forceSyncSend=true";
         NGridConnectionFactory factory = new NGridConnectionFactory(nodes);
-        boolean complete = true;
+        QueueMove.Outcome outcome = QueueMove.Outcome.DONE;
         try (Connection ngrid = connect("NGrid", "NGRID", "AMQP 1.0", factory::createConnection);
                 Connection old = connect("the old broker", "BROKER", broker.protocol(), broker::connect)) {
             for (String queue : arguments.queues()) {
                 String[] names = queue.split("=", -1);
-                complete &= new QueueMove(broker, names[0], names[names.length - 1], arguments).run(old, ngrid);
+                outcome = outcome.orWorse(
+                        new QueueMove(broker, names[0], names[names.length - 1], arguments).run(old, ngrid));
             }
         }
         System.out.println("Check the old broker for scheduled messages: it delivers them only when they are due.");
-        return complete;
+        return outcome;
     }
 
     private interface Login {

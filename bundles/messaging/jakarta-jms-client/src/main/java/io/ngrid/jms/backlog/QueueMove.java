@@ -9,6 +9,23 @@ import org.apache.qpid.jms.message.JmsMessage;
 
 /** Moves one queue. NGrid commits each batch before the old broker does, and the {@link Ledger} covers the time between. */
 final class QueueMove {
+    /** In ascending order of severity. */
+    enum Outcome {
+        DONE(0),
+        NOT_VERIFIED(3),
+        INCOMPLETE(1);
+
+        final int exitStatus;
+
+        Outcome(int exitStatus) {
+            this.exitStatus = exitStatus;
+        }
+
+        Outcome orWorse(Outcome other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
+
     private static final int BATCH_MESSAGES = 100;
 
     /** A busy broker can need several times {@link Source#IDLE} for a large message that it still counts. */
@@ -26,6 +43,7 @@ final class QueueMove {
     private final String target;
     private final Progress progress;
     private int possibleDuplicates;
+    private Outcome outcome = Outcome.DONE;
 
     /** What to report if the current step fails. */
     private String problem = "";
@@ -40,9 +58,8 @@ final class QueueMove {
         progress = new Progress(source.equals(target) ? source : source + " -> " + target);
     }
 
-    /** Prints the result, and returns whether it is complete. */
-    boolean run(Connection old, Connection ngrid) {
-        boolean complete = true;
+    /** Prints the result, and returns it. */
+    Outcome run(Connection old, Connection ngrid) {
         step("A connection has failed", "Check both systems");
         try {
             progress.end(move(old, ngrid));
@@ -55,14 +72,14 @@ final class QueueMove {
             progress.end("INCOMPLETE");
             Errors.print("  " + problem + ": " + (e instanceof JMSException ? e.getMessage() : e) + "\n  " + remedy
                     + ", and rerun the command. Until then, some messages may be in both systems.");
-            complete = false;
+            outcome = Outcome.INCOMPLETE;
         }
         if (possibleDuplicates > 0) {
             System.err.println(
                     "  Up to " + possibleDuplicates + " messages may be in " + target
                             + " twice, because they have no ID and an earlier run was interrupted. Check its consumers' results.");
         }
-        return complete && possibleDuplicates == 0;
+        return possibleDuplicates > 0 ? Outcome.INCOMPLETE : outcome;
     }
 
     /** Returns the result for the queue's line. */
@@ -122,6 +139,7 @@ final class QueueMove {
             throw new JMSException("it has " + (count.isPresent() ? count.getAsLong() + " " : "")
                     + "messages that it does not deliver to this command");
         } else if (count.isEmpty()) {
+            outcome = Outcome.NOT_VERIFIED;
             return "not verified: the old broker's count is unavailable, so check in its console that the queue is empty";
         }
         return progress.isEmpty() ? "done: the old queue is empty, or has another name" : "done";
