@@ -3,8 +3,8 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A {@link MapListener} that implements {@link #onChange} instead of {@code onPut} and {@code onRemove}. A listener that
- * keeps a copy of the map must also override {@link #onClear}, because a clear causes no events.
+ * A {@link MapListener} that implements {@link #onChange} instead of {@code onPut} and {@code onRemove}. Unless it
+ * overrides {@link #onClear}, it receives a clear as one event for each removed key.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

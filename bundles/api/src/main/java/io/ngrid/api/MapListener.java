@@ -47,6 +47,10 @@ public interface MapListener<K, V> {
      * Called when the listener must discard all keys: either the map was cleared or deleted, or the changes since the
      * listener's position are unknown, for example after a restore. The current entries are delivered next.
      *
+     * <p>A listener that handles removals but does not override this method receives the removal of each key instead.
+     * For that, the node remembers the keys of the map. If the listener has resumed from a position whose keys are no
+     * longer known, it fails, and receives no changes.
+     *
      * @param index the index of the change, or 0 if the position was not valid in this cluster
      * @throws Exception to have the change redelivered
      */

@@ -7,6 +7,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.ResumableMap;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.Threads;
 import java.time.Duration;
@@ -98,7 +99,9 @@ final class RebindingSubscription implements MapSubscription {
         rebound.sizeAsLong(); // wait for the cluster outside the lock, so that close() is not blocked
         synchronized (this) {
             if (!closed) {
-                current = rebound.addListener(listener, current.position());
+                current = rebound instanceof ResumableMap<?, ?> && current instanceof ResumableMap.Subscription ended
+                        ? ((ResumableMap<Object, Object>) rebound).resume(listener, ended)
+                        : rebound.addListener(listener, current.position());
             }
         }
     }

@@ -4,9 +4,11 @@ import static io.ngrid.services.TestFiles.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.MapEventListener;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.MapSubscription;
@@ -190,5 +192,23 @@ class ServiceCallbacksTest {
         nodes.bind(new FakeNode((method, args) -> true), Duration.ofMillis(1));
         assertThat(next).succeedsWithin(LONG);
         assertThat(hung).isNotDone();
+    }
+
+    @Test
+    void listenerWithoutOnClearKeepsItsKeysAcrossNodes() throws Exception {
+        MapEventListener<String, String> lambda =
+                event -> events.add((event.value() == null ? "-" : "+") + event.key());
+        try (SingleNodeFixture first = new SingleNodeFixture(directory.resolve("1"));
+                SingleNodeFixture second = new SingleNodeFixture(directory.resolve("2"))) {
+            nodes.bind(first.node(), LONG);
+            map.addListener(lambda);
+            map.put("a", "1");
+            expect("+a");
+            second.node().map("m", Codecs.string(), Codecs.string()).put("b", "1");
+
+            nodes.bind(second.node(), LONG);
+
+            expect("-a", "+b");
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.ngrid.api.ValueUpdate;
 import io.ngrid.api.Versioned;
 import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.api.consumer.EntryLeases.Lease;
+import io.ngrid.api.consumer.ResumableMap;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> type of the keys
  * @param <V> type of the values
  */
-public final class ClusterMap<K, V> implements DistributedMap<K, V> {
+public final class ClusterMap<K, V> implements DistributedMap<K, V>, ResumableMap<K, V> {
     /** Access to the map in the state that this node has applied. Thread-safe. */
     public interface Local {
         /** Returns the value of a key, or null. */
@@ -234,7 +235,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener) {
         long after = lastOldIndex();
-        return follow(listener, sink -> local.watch().subscribeFromNow(name, after, sink));
+        return follow(listener, List.of(), sink -> local.watch().subscribeFromNow(name, after, sink));
     }
 
     /**
@@ -262,16 +263,30 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
                     "afterIndex = " + afterIndex + " is not allowed for a listener of map " + name + ": 0 or more");
         }
         boolean reset = isAheadOfCluster(afterIndex);
-        return follow(listener, sink -> local.watch().subscribeAtStoredIndex(name, afterIndex, reset, sink));
+        return follow(
+                listener,
+                afterIndex == 0 ? List.of() : null,
+                sink -> local.watch().subscribeAtStoredIndex(name, afterIndex, reset, sink));
     }
 
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {
+        return resume(listener, after, after.equals(MapPosition.START) ? List.of() : null);
+    }
+
+    @Override
+    public MapSubscription resume(MapListener<? super K, ? super V> listener, ResumableMap.Subscription ended) {
+        List<byte[]> keys = ended.rememberedKeys();
+        return keys == null ? addListener(listener, ended.position()) : resume(listener, ended.position(), keys);
+    }
+
+    private MapSubscription resume(
+            MapListener<? super K, ? super V> listener, MapPosition after, @Nullable List<byte[]> knownKeys) {
         // At index 0 the listener may hold part of an earlier replay, including keys that no longer exist.
         boolean reset = after.index() == 0
                 || after.clusterId().equals(MapPosition.START.clusterId())
                 || isAheadOfCluster(after.index());
-        return follow(listener, sink -> local.watch().subscribe(name, after, reset, sink));
+        return follow(listener, knownKeys, sink -> local.watch().subscribe(name, after, reset, sink));
     }
 
     /** An index ahead of this node is valid if the node merely lags, which only the leader knows. */
@@ -280,7 +295,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     private MapSubscription follow(
-            MapListener<? super K, ? super V> listener, Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
+            MapListener<? super K, ? super V> listener,
+            @Nullable List<byte[]> knownKeys,
+            Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         Objects.requireNonNull(listener, "listener");
         calls.ensureCreated();
         return new DecodingMapListener<>(
@@ -288,6 +305,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
                 name,
                 payloads,
                 listener,
+                knownKeys,
                 () -> client.read(new Query.MapSize(name), calls.timeoutNanos()),
                 subscribe);
     }

@@ -5,15 +5,16 @@ import io.ngrid.api.MapEvent;
 import io.ngrid.api.MapEventListener;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
-import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.CodecUnavailableException;
+import io.ngrid.api.consumer.ResumableMap;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.ListenerThreads;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * @param <K> type of the keys
  * @param <V> type of the values
  */
-final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink {
+final class DecodingMapListener<K, V> implements ResumableMap.Subscription, MapWatch.Sink {
     private static final Logger LOG = LoggerFactory.getLogger(DecodingMapListener.class);
 
     private static final ListenerThread.Call SKIP = () -> {};
@@ -51,6 +52,7 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     private final boolean needsPreviousValues;
     private final MapEntryCodec<K, V> payloads;
     private final MapListener<? super K, ? super V> listener;
+    private final @Nullable RememberedKeys keys;
     private final ListenerThread thread;
     private final MapWatch.Subscription subscription;
     private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -71,10 +73,12 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
             String map,
             MapEntryCodec<K, V> payloads,
             MapListener<? super K, ? super V> listener,
+            @Nullable List<byte[]> knownKeys,
             Supplier<CompletableFuture<GridClient.ReadResult>> leaderRead,
             Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         this.payloads = payloads;
         this.listener = listener;
+        this.keys = RememberedKeys.of(listener, knownKeys);
         this.map = map;
         this.leaderRead = leaderRead;
         this.needsPreviousValues = listener instanceof MapEventListener;
@@ -88,6 +92,16 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     @Override
     public boolean needsPreviousValues() {
         return needsPreviousValues;
+    }
+
+    @Override
+    public @Nullable RememberedKeys keys() {
+        return keys;
+    }
+
+    @Override
+    public @Nullable List<byte[]> rememberedKeys() {
+        return keys == null ? null : keys.all();
     }
 
     @Override
@@ -173,6 +187,11 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
     private ListenerThread.Call decode(MapChange change) {
         byte[] keyBytes = change.key();
         byte[] valueBytes = change.value();
+        if (keyBytes == null && keys != null) {
+            throw new IllegalStateException("the removals from map " + map + " since the position of listener " + this
+                    + " are unknown, and it does not override onClear. Override that method, or discard the listener's"
+                    + " copy and add it at MapPosition.START");
+        }
         if (keyBytes == null) {
             return () -> listener.onClear(change.index());
         }

@@ -55,6 +55,11 @@ public final class MapWatch {
             return false;
         }
 
+        /** If this is not null, the sink receives a clear only if it cannot be replaced by removals. Must be constant. */
+        default @Nullable RememberedKeys keys() {
+            return null;
+        }
+
         /**
          * Reports that the sink has handled all changes up to an index; see {@link Subscription#reportCaughtUpFrom}.
          *
@@ -274,6 +279,7 @@ public final class MapWatch {
         private final String map;
         private final Sink sink;
 
+        private final @Nullable RememberedKeys keys;
         private final ChangeBuffer buffer;
         private UUID cluster;
         private long index;
@@ -303,6 +309,7 @@ public final class MapWatch {
             this.index = after.index();
             this.reset = reset;
             this.sink = sink;
+            this.keys = sink.keys();
             this.buffer = new ChangeBuffer(sink.needsPreviousValues());
         }
 
@@ -347,7 +354,12 @@ public final class MapWatch {
 
         MapPosition position() {
             synchronized (MapWatch.this) {
-                return reset ? MapPosition.START : new MapPosition(cluster, index);
+                if (reset) { // START would claim that a listener with remembered keys has none
+                    return keys == null || (index == 0 && keys.isComplete())
+                            ? MapPosition.START
+                            : new MapPosition(UNKNOWN_CLUSTER, Math.max(1, index));
+                }
+                return new MapPosition(cluster, index);
             }
         }
 
@@ -390,7 +402,7 @@ public final class MapWatch {
                 return;
             }
             for (MapChange change : changes) {
-                if (change.map().equals(map) && (reset || change.index() > index)) {
+                if (change.map().equals(map) && (reset || change.index() > index || keys != null)) {
                     buffer.add(change);
                 }
             }
@@ -466,7 +478,7 @@ public final class MapWatch {
 
         private void deliver(Batch batch) throws InterruptedException {
             if (batch.resets) {
-                sink.accept(new MapChange(map, 0, null, null));
+                deliver(new MapChange(map, keys == null ? 0 : batch.upTo, null, null), batch);
                 synchronized (MapWatch.this) {
                     reset = false;
                     index = 0;
@@ -475,13 +487,32 @@ public final class MapWatch {
                 }
             }
             while (!batch.changes.isEmpty()) {
-                sink.accept(batch.changes.remove());
+                deliver(batch.changes.remove(), batch);
             }
             synchronized (MapWatch.this) {
                 index = Math.max(index, batch.upTo);
             }
             if (batch.caughtUp) {
                 sink.caughtUp(batch.upTo);
+            }
+        }
+
+        private void deliver(MapChange change, Batch batch) throws InterruptedException {
+            if (keys == null) {
+                sink.accept(change);
+                return;
+            }
+            List<ByteKey> removed = change.key() == null ? keys.removedByClear(batch.changes) : null;
+            if (removed != null) {
+                for (ByteKey key : removed) {
+                    deliver(new MapChange(map, change.index(), key.bytes(), null), batch);
+                }
+            } else if (change.value() != null) { // an interrupted call may have stored the key
+                keys.apply(change);
+                sink.accept(change);
+            } else {
+                sink.accept(change);
+                keys.apply(change);
             }
         }
 
@@ -512,6 +543,12 @@ public final class MapWatch {
             }
             // Outside the lock, because this reads the whole map.
             MapState content = state.map(map);
+            if (keys != null && removals != null) { // only then does the buffer have changes up to the position
+                removals.stream().filter(change -> change.index() <= after).forEach(keys::apply);
+                removals = removals.stream()
+                        .filter(change -> change.index() > after)
+                        .toList();
+            }
             List<MapChange> merged = removals == null || content == null
                     ? state.changesAfter(map, after)
                     : content.changesAfter(after, removals);
@@ -521,6 +558,10 @@ public final class MapWatch {
                 changes.removeIf(change -> change.value() == null);
             } else if (after > 0 && after < state.appliedIndex() && content == null) {
                 changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted in the meantime
+            }
+            if (keys != null) {
+                boolean clears = resets || changes.stream().anyMatch(change -> change.key() == null);
+                keys.catchUp(content, after, state.appliedIndex() < after, clears);
             }
             return new Batch(changes, clusterOf(state), state.appliedIndex(), resets, false);
         }
@@ -537,6 +578,12 @@ public final class MapWatch {
             }
             ArrayDeque<MapChange> changes = buffer.takeEntry();
             long entry = changes.element().index();
+            if (keys != null && entry <= index) { // this node lagged when the listener was added
+                changes.forEach(keys::apply);
+                changes.clear();
+            } else if (keys != null) {
+                keys.positionReached();
+            }
             index = Math.max(index, entry - 1);
             return new Batch(changes, cluster, entry, false, false);
         }
