@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One position in a cron expression, which reads lists of numbers, names, ranges and steps.
@@ -74,6 +75,24 @@ record CronField(String title, int min, int max, List<String> names) {
         for (long offset = 0; offset <= Math.floorMod(last - first, size); offset += step) {
             values.set(min + (int) ((first - min + offset) % size));
         }
+    }
+
+    /**
+     * Describes a step that exceeds this field, and therefore selects only its first value. Requires a valid list.
+     *
+     * @return null if there is none
+     */
+    @Nullable
+    String excessiveStep(String list) {
+        int size = equals(WEEKDAY) ? names.size() : max - min + 1;
+        for (String item : list.split(",", -1)) {
+            int slash = item.indexOf('/');
+            if (slash >= 0 && number(item.substring(slash + 1)) > size) {
+                return "the " + title + " '" + Printable.value(item) + "' has a step above " + size
+                        + ", which selects only its first value. Use a smaller step, or list the values";
+            }
+        }
+        return null;
     }
 
     /** Reads a single number or name. */

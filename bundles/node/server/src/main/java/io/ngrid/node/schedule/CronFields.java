@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param days tests the two day fields
  * @param years returns the first selected year from a given one, or -1 after the last
  * @param interval whether the expression describes an interval, as opposed to fixed times of the day
+ * @param excessiveStep why only existing schedules may have this expression, which earlier releases accepted; null if new ones may too
  */
 public record CronFields(
         String text,
@@ -26,7 +27,8 @@ public record CronFields(
         Predicate<LocalDate> days,
         long months,
         IntUnaryOperator years,
-        boolean interval) {
+        boolean interval,
+        @Nullable String excessiveStep) {
     /** The parser for settings that have no dialect. */
     public static final Value<CronFields> VALUE =
             new Value<>(value(Dialect.UNIX).allowed(), CronParser::parseUnixOnly);

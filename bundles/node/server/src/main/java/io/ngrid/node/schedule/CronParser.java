@@ -4,12 +4,14 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Schedule.Dialect;
 import java.time.LocalDate;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a cron expression in a given dialect. It never infers the dialect, because the same text selects other days in each. */
 final class CronParser {
@@ -27,6 +29,15 @@ final class CronParser {
     private static final Pattern CRON_FIELDS = Pattern.compile("(?!.*([A-Z]{5}|/[A-Z]))[-A-Z0-9*?#,/ ]*");
     /** Every date falls on every weekday in the 28 years from this one. */
     private static final int CYCLE_START = 2000;
+
+    private static final List<CronField> FIELDS = List.of(
+            CronField.SECOND,
+            CronField.MINUTE,
+            CronField.HOUR,
+            CronField.DAY,
+            CronField.MONTH,
+            CronField.WEEKDAY,
+            CronField.YEAR);
 
     private CronParser() {}
 
@@ -123,7 +134,18 @@ final class CronParser {
                 everyYear ? year -> year : years::nextSetBit,
                 (minutes.cardinality() > 1 && fields[1].matches(".*[-*/].*"))
                         || (hours.cardinality() > 1 && fields[2].matches(".*[*/].*"))
-                        || hours.cardinality() == 24);
+                        || hours.cardinality() == 24,
+                excessiveStep(fields));
+    }
+
+    private static @Nullable String excessiveStep(String[] fields) {
+        for (int i = 0; i < fields.length; i++) {
+            String problem = FIELDS.get(i).excessiveStep(fields[i]);
+            if (problem != null) {
+                return problem;
+            }
+        }
+        return null;
     }
 
     private static Predicate<LocalDate> days(String ofMonth, String ofWeek, Dialect dialect) {

@@ -97,6 +97,7 @@ final class ScheduleRunner {
     }
 
     private ScheduleStore.@Nullable Change examine(BooleanSupplier open, boolean firstPass) {
+        store.checkSteps(own);
         ScheduleStore.Stored stored = Objects.requireNonNullElseGet(store.read(name), () -> store.absent(own));
         // The clock is read after the state. Otherwise a pause of this thread would look like a clock that was set
         // back.

@@ -77,6 +77,14 @@ public record ScheduleState(
         return replaces ? recorded.replacedBy(own, now) : recorded;
     }
 
+    /** Whether the cluster has run the expression of a definition, or a node has declared that definition. */
+    boolean knows(Definition own) {
+        return definition.occurrences.isSameAs(own.occurrences)
+                || declarations.superseded().contains(own.unorderedDigest)
+                || declarations.byNode().values().stream()
+                        .anyMatch(declared -> declared.unorderedDigest().equals(own.unorderedDigest));
+    }
+
     /** Whether a definition is neither in effect nor superseded. Only such a one may replace a definition that no node runs. */
     public boolean isNew(Definition own) {
         return !own.digest.equals(definition.digest) && !declarations.hasSuperseded(own);

@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridException;
 import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
@@ -166,6 +167,37 @@ public final class ScheduleStore {
                         .map(NodeId::value)
                         .filter(node -> !node.equals(client.node()))
                         .collect(Collectors.toSet());
+    }
+
+    /**
+     * Refuses a new or edited schedule whose step exceeds its field. Requires a replica that has caught up.
+     *
+     * @throws ConfigurationException if it is refused
+     */
+    void checkSteps(Definition own) {
+        CronFields cron = own.occurrences.fields();
+        if (cron.excessiveStep() == null) {
+            return;
+        }
+        Stored stored = read(own.name);
+        if (stored == null || !stored.written().knows(own)) {
+            throw new ConfigurationException("cron = " + Printable.value(cron.text()) + " is not allowed for schedule "
+                    + own.name + ": " + cron.excessiveStep());
+        }
+    }
+
+    /** Like {@link #checkSteps}, but catches up first. Does nothing without a cluster, because the schedule may be stored there. */
+    void checkStepsIfAvailable(Definition own) {
+        if (own.occurrences.fields().excessiveStep() == null || !ClusterCalls.mayWaitForCluster(client)) {
+            return;
+        }
+        try {
+            catchUp();
+        } catch (NGridException e) {
+            LOG.debug("schedule {} is checked when it runs: {}", own.name, e.getMessage());
+            return;
+        }
+        checkSteps(own);
     }
 
     /** Precedes the first declaration of a schedule. */

@@ -80,6 +80,7 @@ public final class Scheduler implements AutoCloseable {
     /** See {@link io.ngrid.api.NGridNode#schedule}. */
     public ScheduleRegistration schedule(Schedule schedule, AtomicPart offer, String bundle) {
         Definition definition = Definition.of(schedule, offer);
+        store.checkStepsIfAvailable(definition);
         ProvisionalParts provisional = store.provisional(offer);
         return register(
                 definition,

@@ -195,7 +195,8 @@ class OccurrencesTest {
                     steps.incrementAndGet();
                     return fields.years().applyAsInt(year);
                 },
-                fields.interval());
+                fields.interval(),
+                null);
     }
 
     @Test
