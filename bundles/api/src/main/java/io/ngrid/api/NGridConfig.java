@@ -190,7 +190,7 @@ public record NGridConfig(
      *
      * <ul>
      *   <li>node {@code node-1} of cluster {@code ngrid}, on 127.0.0.1:7400, with no peers
-     *   <li>data directory {@code ngrid-data}, majority quorum, fsync
+     *   <li>data directory {@code ngrid-data}, which must exist unless you set it; majority quorum, fsync
      *   <li>heartbeat 100 ms, election timeout 1 s, leadership transfer after 5 s
      *   <li>maximum replication lag 64 MiB, snapshot rate 32 MiB/s
      *   <li>operation timeout 10 s, session timeout 1 h, upgrade settle time 1 h
@@ -204,12 +204,15 @@ public record NGridConfig(
 
     /** A builder for {@link NGridConfig}. {@link #build} validates the settings. Builders are not thread-safe. */
     public static final class Builder {
+        /** A node recognizes this instance, which an equal path from {@link #dataDirectory} is not. */
+        private static final Path DEFAULT_DIRECTORY = Path.of("ngrid-data");
+
         private String cluster = "ngrid";
         private NodeId nodeId = new NodeId("node-1");
         private String host = "127.0.0.1";
         private int port = DEFAULT_PORT;
         private List<PeerAddress> peers = List.of();
-        private Path dataDirectory = Path.of("ngrid-data");
+        private Path dataDirectory = DEFAULT_DIRECTORY;
         private int replicationQuorum;
         private Durability durability = Durability.FSYNC;
         private Duration heartbeat = Duration.ofMillis(100);
@@ -293,7 +296,8 @@ public record NGridConfig(
         }
 
         /**
-         * Sets the data directory.
+         * Sets the data directory. Without this call, a node opens {@code ngrid-data} in the working directory, and
+         * refuses to start if that does not exist.
          *
          * @param value a directory that no other node uses; created if it does not exist
          */

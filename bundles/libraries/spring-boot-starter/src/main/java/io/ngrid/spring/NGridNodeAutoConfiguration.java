@@ -5,6 +5,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.settings.NodeSettings;
+import io.ngrid.node.settings.StartChecks;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
 import io.ngrid.testing.TestNode;
@@ -47,9 +48,15 @@ public final class NGridNodeAutoConfiguration {
                                     ? ", and set the property in the ahead-of-time build too"
                                     : ""));
         }
-        NGridConfig.Builder config = NGridConfig.builder();
-        configure(config, environment, key -> true);
-        return NGridNodes.start(config.build());
+        NGridConfig.Builder builder = NGridConfig.builder();
+        configure(builder, environment, key -> true);
+        NGridConfig config = builder.build();
+        NGridNodes.check(config);
+        StartChecks.requireDirectory(
+                config,
+                "add ngrid.data.directory = /var/lib/ngrid to application.properties, or set the variable"
+                        + " NGRID_DATA_DIRECTORY=/var/lib/ngrid. In a test, set ngrid.test-node = true");
+        return NGridNodes.start(config);
     }
 
     private static void configure(NGridConfig.Builder config, Environment environment, Predicate<String> applies) {

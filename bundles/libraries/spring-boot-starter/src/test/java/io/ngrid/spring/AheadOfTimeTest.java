@@ -37,6 +37,7 @@ class AheadOfTimeTest {
         command.addAll(List.of(arguments));
         command.addAll(List.of(
                 "--ngrid.port=0",
+                "--ngrid.data.directory=ngrid-data",
                 "--ngrid.queue.new-orders.codec=string",
                 "--ngrid.queue.returns.codec=string",
                 "--ngrid.worker.shipping.queue=new-orders"));

@@ -337,4 +337,13 @@ class PropertiesTest {
                     .allMatch(key -> section.has(group.key(key).orElseThrow()));
         });
     }
+
+    @Test
+    void aNodeWithoutADirectoryCreatesNone() {
+        assertThatThrownBy(() -> run(beans -> {}, "ngrid.port=0"))
+                .rootCause()
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("ngrid.data.directory = ", "NGRID_DATA_DIRECTORY=");
+        assertThat(Path.of("ngrid-data")).doesNotExist();
+    }
 }

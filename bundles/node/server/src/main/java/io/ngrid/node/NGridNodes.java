@@ -8,6 +8,7 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.node.settings.NodeSettings;
+import io.ngrid.node.settings.StartChecks;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.storage.StorageFactory;
@@ -54,7 +55,7 @@ public final class NGridNodes {
      * @param config the configuration
      * @return the node, which the caller must close
      * @throws ConfigurationException if the node cannot start with this configuration: the address requires TLS, the
-     *     port is in use, or the data directory is unusable or belongs to another node
+     *     port is in use, or the data directory is unusable, belongs to another node, or is neither set nor present
      * @throws io.ngrid.spi.storage.StorageException if the storage cannot be read or written
      */
     public static NGridNode start(NGridConfig config) {
@@ -100,6 +101,9 @@ public final class NGridNodes {
             ReplicationFactory replication,
             StorageFactory storage) {
         check(config);
+        StartChecks.requireDirectory(
+                config, "add .dataDirectory(Path.of(\"/var/lib/ngrid\")) to NGridConfig.builder()");
+        StartChecks.checkBackupCron(config);
         SecureRandom random = new SecureRandom();
         NodeDependencies dependencies = new NodeDependencies(
                 transport,

@@ -1,9 +1,8 @@
 package io.ngrid.node.osgi;
 
 import io.ngrid.api.ConfigurationException;
-import java.nio.file.Files;
+import io.ngrid.node.settings.DataFiles;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +14,6 @@ import org.jspecify.annotations.Nullable;
  * starting empty would lose its votes and acknowledged writes.
  */
 final class DataDirectory {
-    private static final String GROUP = "group-0";
-
-    /** A data directory in use contains at least one of these. */
-    private static final List<String> MARKER_FILES = List.of("identity", GROUP);
-
     private DataDirectory() {}
 
     /** The default location, which {@code bin/karaf clean} does not delete. */
@@ -48,35 +42,25 @@ final class DataDirectory {
         Path preferred = preferred(karaf);
         Path legacy = legacy(karaf);
         if (configured == null) {
-            if (!preferred.equals(legacy) && holdsData(preferred) && holdsData(legacy)) {
+            if (!preferred.equals(legacy) && DataFiles.holdsData(preferred) && DataFiles.holdsData(legacy)) {
                 throw new ConfigurationException("data.directory is not set, and both " + preferred + " and " + legacy
                         + " hold data of a node; set it to the one to use");
             }
-            return holdsData(legacy) ? legacy : preferred;
+            return DataFiles.holdsData(legacy) ? legacy : preferred;
         }
-        if (misread != null && !misread.equals(configured) && holdsData(misread) && !holdsData(configured)) {
+        if (misread != null
+                && !misread.equals(configured)
+                && DataFiles.holdsData(misread)
+                && !DataFiles.holdsData(configured)) {
             return misread;
         }
         Path path = configured.toAbsolutePath().normalize();
         if (path.equals(preferred)) {
-            return holdsData(preferred) || !holdsData(legacy) ? configured : legacy;
+            return DataFiles.holdsData(preferred) || !DataFiles.holdsData(legacy) ? configured : legacy;
         }
         if (path.equals(legacy)) {
-            return holdsData(legacy) || !holdsData(preferred) ? configured : preferred;
+            return DataFiles.holdsData(legacy) || !DataFiles.holdsData(preferred) ? configured : preferred;
         }
         return configured;
-    }
-
-    /**
-     * An unreadable directory counts as containing data, so that the node fails with the cause instead of starting
-     * empty.
-     */
-    static boolean holdsData(Path directory) {
-        return MARKER_FILES.stream().anyMatch(name -> !Files.notExists(directory.resolve(name)));
-    }
-
-    /** Whether the directory has the files of a cluster. That of a node that waits for its cluster to form has only an identity. */
-    static boolean holdsGroup(Path directory) {
-        return !Files.notExists(directory.resolve(GROUP));
     }
 }

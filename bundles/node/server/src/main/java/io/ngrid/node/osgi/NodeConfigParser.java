@@ -3,6 +3,7 @@ package io.ngrid.node.osgi;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.node.settings.DataFiles;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
@@ -58,7 +59,7 @@ final class NodeConfigParser {
         try {
             configured = dataDirectory(file);
         } catch (ConfigurationException e) {
-            if (misread == null || !DataDirectory.holdsData(misread)) {
+            if (misread == null || !DataFiles.holdsData(misread)) {
                 throw e;
             }
             throw new ConfigurationException(

@@ -7,6 +7,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.client.ListenerHost;
+import io.ngrid.node.settings.DataFiles;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.settings.ConfigFile;
@@ -112,7 +113,7 @@ public final class NodeRunner {
             try {
                 var _ = NodeConfigParser.parse(file);
             } catch (SettingException e) {
-                if (!DataDirectory.holdsData(config.dataDirectory())) {
+                if (!DataFiles.holdsData(config.dataDirectory())) {
                     throw e;
                 }
                 mistake = e;
@@ -266,7 +267,7 @@ public final class NodeRunner {
         Running current = running;
         return identity.hasPeers()
                 || (current != null
-                        && DataDirectory.holdsGroup(current.config().dataDirectory())
+                        && DataFiles.holdsGroup(current.config().dataDirectory())
                         && (!RememberedIdentity.isAlone(current.config())
                                 || ((NodeView) current.node()).status().voters().size() > 1));
     }

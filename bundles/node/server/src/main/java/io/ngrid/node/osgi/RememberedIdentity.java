@@ -7,6 +7,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.api.Printable;
+import io.ngrid.node.settings.DataFiles;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
@@ -132,13 +133,13 @@ final class RememberedIdentity {
     /** Only reads the directory, so that the refusal repeats until the volume is mounted there. */
     private void checkData(Properties known, NGridConfig config, boolean needsData) {
         Path directory = config.dataDirectory();
-        if (isTemporary.test(directory) && !DataDirectory.holdsData(directory)) {
+        if (isTemporary.test(directory) && !DataFiles.holdsData(directory)) {
             throw new ConfigurationException("data.directory = " + directory
                     + " is not allowed, because bin/karaf clean deletes it, and it holds no data now. Choose a directory"
                     + " outside ${karaf.data}, such as ${karaf.base}/ngrid");
         }
         boolean damaged = known.isEmpty() && Files.exists(file);
-        if (DataDirectory.holdsData(directory) || !needsData) {
+        if (DataFiles.holdsData(directory) || !needsData) {
             if (damaged) {
                 LOG.warn(
                         "{} is empty or damaged, so the configuration was not compared with the node's identity", file);

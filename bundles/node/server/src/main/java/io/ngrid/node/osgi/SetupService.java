@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
+import io.ngrid.node.settings.DataFiles;
 import io.ngrid.spi.admin.NodeSetup;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.settings.ConfigFile;
@@ -155,7 +156,7 @@ public final class SetupService implements NodeSetup {
 
     private @Nullable NodeId owner(NGridConfig config) throws IOException {
         Optional<Identity> stored = storage.identity(config.dataDirectory());
-        if (!DataDirectory.holdsGroup(config.dataDirectory())
+        if (!DataFiles.holdsGroup(config.dataDirectory())
                 && stored.map(Identity::cluster).isEmpty()) {
             return null;
         }
