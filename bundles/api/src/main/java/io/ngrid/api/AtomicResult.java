@@ -24,8 +24,8 @@ public record AtomicResult(Status status, int part) {
         /** No part was applied because a queue does not have enough capacity for the offered elements. */
         FULL,
         /**
-         * No part was applied because an offer has a deduplication key that its queue remembers. A worker then
-         * acknowledges its element.
+         * No part was applied because the queues remember the deduplication keys of all offers, apart from those that
+         * may be {@linkplain OfferOptions#withDuplicateOmitted omitted}. A worker then acknowledges its element.
          *
          * @since 1.4
          */

@@ -439,8 +439,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
 
     /**
      * Returns the part of an atomic operation that appends an element with options. A duplicate prevents the whole
-     * operation, with {@link AtomicResult.Status#DUPLICATE}, unless it is
-     * {@linkplain OfferOptions#withDuplicateOmitted omitted}.
+     * operation, unless it is {@linkplain OfferOptions#withDuplicateOmitted omitted}: see
+     * {@link AtomicResult.Status#DUPLICATE}.
      *
      * @param element the element
      * @param options its options

@@ -383,6 +383,8 @@ public interface NGridNode extends AutoCloseable {
      * @param parts 1 to {@value #MAX_PARTS} parts with a total size of at most 8 MiB
      * @return the result, which identifies the responsible part if the operation was not applied
      * @throws StaleDeliveryException if a delivery is no longer valid; no part was applied
+     * @throws IllegalStateException if only some deduplication keys are duplicates, not counting the offers that may be
+     *     {@linkplain OfferOptions#withDuplicateOmitted omitted}; no part was applied
      * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
      * @since 1.1
      */
@@ -507,7 +509,9 @@ public interface NGridNode extends AutoCloseable {
      * @param offer a result of {@link DistributedQueue#offering} or {@link DistributedTopic#publishing}, of at most 8 KiB,
      *     without a delay, a deduplication key or an attachment
      * @return the registration, which also ends with its bundle and with this node
-     * @throws ConfigurationException if the cron expression is invalid, or this node already runs a schedule of that name
+     * @throws ConfigurationException if the cron expression is invalid, or this node already runs a schedule of that name.
+     *     If a step exceeds its field, this call waits for an available cluster, and throws unless the schedule is already
+     *     stored with it
      * @throws IllegalArgumentException if the offer is not allowed
      * @throws NotExecutedException if the cluster's feature level does not support schedules or this form of expression
      *     yet, or the node is closed

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
 import io.ngrid.api.BatchListener;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
@@ -14,7 +15,9 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.testlog.LogCapture;
@@ -258,5 +261,43 @@ class AddedPartsTest {
         }
         assertThat(invoices).isEmpty();
         assertThat(orders.admin().get(1).orElseThrow().attempts()).isZero();
+    }
+
+    private AtomicPart invoice(String key) {
+        return invoices.offering(key, OfferOptions.NONE.withDeduplicationKey(key));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void stepWithSomeDuplicateKeysFailsItsElementButARepetitionDoesNot(Kind kind) {
+        orders.addAll(List.of("first", "first", "second"));
+
+        run(kind, true, order -> order.addToAck(invoice("customer"), invoice(order.element())));
+
+        assertThat(invoices).containsExactly("customer", "first");
+        assertThat(orders).isEmpty();
+        assertThat(orders.deadLetters(0, 10)).hasSize(1);
+        assertThat(calls).containsExactly("first1", "first1", "second1", "second2");
+    }
+
+    @Test
+    void everyFormOfAStepRefusesSomeDuplicateKeys() {
+        NGridNode node = grid.node();
+        AtomicPart event =
+                grid.topic("events", Codecs.string()).publishing("e", OfferOptions.NONE.withDeduplicationKey("e"));
+        List<AtomicPart> repeated = List.of(invoice("old"), event);
+        assertThat(node.atomically(repeated).isDone()).isTrue();
+
+        assertThat(node.atomically(repeated).status()).isEqualTo(AtomicResult.Status.DUPLICATE);
+        assertThat(node.atomicallyAsync(repeated).join().status()).isEqualTo(AtomicResult.Status.DUPLICATE);
+        for (List<AtomicPart> mixed : List.of(List.of(event, invoice("new")), List.of(invoice("new"), event))) {
+            assertThatThrownBy(() -> node.atomically(mixed))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContainingAll("queue invoices is new", "withDuplicateOmitted()");
+            assertThatThrownBy(node.atomicallyAsync(mixed)::join).hasCauseInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> node.atomically(new OperationId("producer", 1), mixed))
+                    .isInstanceOf(IllegalStateException.class);
+        }
+        assertThat(invoices).containsExactly("old");
     }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +70,11 @@ public final class AtomicSteps {
      */
     public Supplier<AtomicResult> start(@Nullable OperationId id, List<? extends AtomicPart> parts, boolean withNext) {
         SplitParts prepared = prepare(parts);
+        if (prepared.publishes()) {
+            awaitSelectors(parts);
+        }
         ProvisionalParts provisional = new ProvisionalParts(parts, client, timeoutNanos);
-        SplitParts split = provisional.isEmpty() ? prepared : split(provisional.resolve());
+        SplitParts split = selected(provisional.isEmpty() ? prepared : split(provisional.resolve()));
         Action action = id == null
                 ? split.action()
                 : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
@@ -81,7 +85,7 @@ public final class AtomicSteps {
         return () -> {
             AtomicResult result;
             try {
-                result = split.result(Failures.expect(Result.Step.class, response.get()));
+                result = split.result(Failures.expect(Result.Step.class, verified(split.steps, response.get())));
             } catch (RuntimeException e) {
                 StepOutcomes.failed(parts, e);
                 throw e;
@@ -91,6 +95,26 @@ public final class AtomicSteps {
             StepOutcomes.record(parts, id != null && result.isDone() ? null : result.status());
             return result;
         };
+    }
+
+    private GridClient.WriteResult verified(List<Action> steps, GridClient.WriteResult response) {
+        if (!DuplicateSteps.hasSeveralKeys(steps)) {
+            return response;
+        }
+        try {
+            return DuplicateSteps.verify(client, steps, response, timeoutNanos).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? (RuntimeException) cause.fillInStackTrace() : e;
+        }
+    }
+
+    private void awaitSelectors(List<? extends AtomicPart> parts) {
+        try {
+            client.selectors().catchUp(timeoutNanos);
+        } catch (RuntimeException e) {
+            StepOutcomes.failed(parts, e);
+            throw e;
+        }
     }
 
     private @Nullable SendTrace startTrace(Action action) {
@@ -111,9 +135,10 @@ public final class AtomicSteps {
     private CompletableFuture<AtomicResult> submit(
             List<AtomicPart> parts, SplitParts split, long bytes, @Nullable SendTrace trace) {
         ProvisionalParts provisional = new ProvisionalParts(parts, client, timeoutNanos);
+        List<Prerequisite> selectors = split.publishes() ? client.selectors().prepare(timeoutNanos) : List.of();
         Supplier<CompositeAction.Atomically> step = () -> {
-            CompositeAction.Atomically action =
-                    (provisional.isEmpty() ? split : split(provisional.resolved())).action();
+            CompositeAction.Atomically action = selected(provisional.isEmpty() ? split : split(provisional.resolved()))
+                    .action();
             return trace == null ? action : (CompositeAction.Atomically) trace.addTo(action);
         };
         Function<GridClient.WriteResult, AtomicResult> mapping = response -> {
@@ -128,7 +153,7 @@ public final class AtomicSteps {
                 StepOutcomes.failed(parts, failure);
             }
         });
-        return start(operation, split.names, provisional::prepare);
+        return start(operation, split.names, () -> Prerequisite.both(provisional.prepare(), selectors));
     }
 
     /**
@@ -141,7 +166,7 @@ public final class AtomicSteps {
             Map<String, String> codecs,
             List<Mark> marks,
             @Nullable CompletableFuture<GridClient.WriteResult> turn) {
-        SplitParts split = prepare(parts);
+        SplitParts split = selected(prepare(parts));
         CompositeAction.Atomically unmarked = split.action();
         List<Action> steps = new ArrayList<>(unmarked.steps());
         steps.replaceAll(this::redirectedIfDeadLetter);
@@ -176,7 +201,12 @@ public final class AtomicSteps {
                 timeoutNanos,
                 remaining -> {
                     CompositeAction.Atomically step = finalStep.get();
-                    return turn == null ? client.write(step, remaining) : client.writeInTurn(step, turn, remaining);
+                    CompletableFuture<GridClient.WriteResult> call =
+                            turn == null ? client.write(step, remaining) : client.writeInTurn(step, turn, remaining);
+                    return DuplicateSteps.hasSeveralKeys(step.steps())
+                            ? call.thenCompose(
+                                    response -> DuplicateSteps.verify(client, step.steps(), response, timeoutNanos))
+                            : call;
                 },
                 mapping,
                 client.callbacks());
@@ -185,9 +215,9 @@ public final class AtomicSteps {
     private <T> CompletableFuture<T> start(
             Operation<GridClient.WriteResult, T> operation,
             List<String> names,
-            Supplier<List<Prerequisite>> creations) {
+            Supplier<List<Prerequisite>> prerequisites) {
         if (operation.admit()) {
-            client.order().send(client, operation, names, creations.get(), null);
+            client.order().send(client, operation, names, prerequisites.get(), null);
         }
         return operation;
     }
@@ -205,8 +235,16 @@ public final class AtomicSteps {
         SplitParts split = new SplitParts(parts);
         Payloads.checkStep(split.action());
         split.rejectRepeatedKeys();
+        return split;
+    }
+
+    private SplitParts selected(SplitParts split) {
         split.addUnmatched(client.selectors());
         return split;
+    }
+
+    static String describe(String target) {
+        return Names.isTopic(target) ? "topic " + Names.unqualified(target) : "queue " + target;
     }
 
     /** The parts, split into conditions and steps, with the original position of each. */
@@ -274,12 +312,14 @@ public final class AtomicSteps {
                         && !keys.add(List.of(offer.queue(), offer.dedupKey()))
                         && !offer.duplicateOmitted()) {
                     throw new IllegalArgumentException("two parts of a step offer to "
-                            + (Names.isTopic(offer.queue())
-                                    ? "topic " + Names.unqualified(offer.queue())
-                                    : "queue " + offer.queue())
+                            + describe(offer.queue())
                             + " with the same deduplication key");
                 }
             }
+        }
+
+        boolean publishes() {
+            return names.stream().anyMatch(Names::isTopic);
         }
 
         void addUnmatched(PublicationSelectors selectors) {

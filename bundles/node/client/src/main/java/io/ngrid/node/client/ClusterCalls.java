@@ -89,6 +89,26 @@ public final class ClusterCalls {
         return start(writeOperation(client, action, timeoutNanos, mapping, callbacks));
     }
 
+    /** An asynchronous offer to a topic. It adds the unmatched selectors, and waits until this node knows them. */
+    public <T extends @Nullable Object> Operation<WriteResult, T> publishAsync(
+            Action offer, Function<WriteResult, T> mapping) {
+        List<Prerequisite> selectors = client.selectors().prepare(timeoutNanos);
+        if (selectors.isEmpty()) {
+            return writeAsync(client.selectors().apply(offer), mapping);
+        }
+        Operation<WriteResult, T> operation = new Operation<>(
+                client,
+                offer.bytes(),
+                timeoutNanos,
+                remaining -> client.write(client.selectors().apply(offer), remaining),
+                mapping,
+                callbacks);
+        if (operation.admit()) {
+            creation.send(operation, selectors);
+        }
+        return operation;
+    }
+
     /** An asynchronous write that may wait like {@link #writeWaiting}. */
     public <T extends @Nullable Object> Operation<WriteResult, T> writeAsync(
             Action action, long waitNanos, Function<WriteResult, T> mapping) {
@@ -320,7 +340,7 @@ public final class ClusterCalls {
         if (creation.isCompleteLocally()) {
             return true;
         }
-        if (!mayWaitForCluster()) {
+        if (!mayWaitForCluster(client)) {
             return creation.classes.isRecordedLocally();
         }
         long deadline = System.nanoTime() + timeoutNanos;
@@ -407,12 +427,13 @@ public final class ClusterCalls {
 
     /** Like {@link #awaitReplica}, for a part of a step, which can also be created without a cluster, and on any thread. */
     public void awaitReplicaIfAvailable() {
-        if (mayWaitForCluster()) {
+        if (mayWaitForCluster(client)) {
             awaitReplica();
         }
     }
 
-    private boolean mayWaitForCluster() {
+    /** Whether the cluster is available, and the current thread may block for it. */
+    public static boolean mayWaitForCluster(GridClient client) {
         return client.canServe() && !mustNotBlock(client) && !client.onApplicationLoop();
     }
 
@@ -492,7 +513,7 @@ public final class ClusterCalls {
 
     private <R, T extends @Nullable Object> Operation<R, T> start(Operation<R, T> operation) {
         if (operation.admit()) {
-            creation.send(operation);
+            creation.send(operation, List.of());
         }
         return operation;
     }

@@ -71,10 +71,16 @@ final class LazyCreation {
         created = false;
     }
 
-    /** Sends an operation, after the creation if one is needed. */
-    void send(Operation<?, ?> operation) {
+    /** Sends an operation, after the creation if one is needed, and after its other prerequisites. */
+    void send(Operation<?, ?> operation, List<Prerequisite> others) {
         List<Prerequisite> creation = prepare();
-        client.order().send(client, operation, names, creation, creation.isEmpty() ? () -> recreate(operation) : null);
+        client.order()
+                .send(
+                        client,
+                        operation,
+                        names,
+                        Prerequisite.both(creation, others),
+                        creation.isEmpty() ? () -> recreate(operation) : null);
     }
 
     /** Starts the creation if one is needed, and returns it. */

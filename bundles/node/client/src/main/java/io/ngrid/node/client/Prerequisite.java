@@ -1,7 +1,9 @@
 package io.ngrid.node.client;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Something that must happen before operations can be sent, such as the creation of their queue. Thread-safe. */
@@ -12,6 +14,12 @@ final class Prerequisite {
 
     Prerequisite(CallOrder order) {
         this.order = order;
+    }
+
+    static List<Prerequisite> both(List<Prerequisite> first, List<Prerequisite> second) {
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /**

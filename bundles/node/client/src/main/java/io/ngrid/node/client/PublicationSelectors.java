@@ -10,9 +10,12 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.selector.Condition;
 import io.ngrid.spi.selector.SelectorCache;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The selectors of subscriptions, as the publishers of one node know them from its replica [Q43]. Selectors are parsed and evaluated on the
- * calling thread, which must not be the event loop. Thread-safe.
+ * thread that sends a call, which must not be the event loop. Thread-safe.
  */
 public final class PublicationSelectors {
     private static final Logger LOG = LoggerFactory.getLogger(PublicationSelectors.class);
@@ -36,6 +39,11 @@ public final class PublicationSelectors {
     private final AtomicLong changes = new AtomicLong(1);
 
     private final AtomicLong awaitedChanges = new AtomicLong();
+
+    /** A catch-up for which asynchronous publications wait, and the {@link #changes} that it covers. */
+    private record Attempt(List<Prerequisite> end, long changes) {}
+
+    private @Nullable Attempt attempt; // guarded by this
 
     public PublicationSelectors(GridClient client) {
         this.client = client;
@@ -135,6 +143,61 @@ public final class PublicationSelectors {
             LOG.debug("Publishers use the subscriptions of a lagging replica", e);
         }
         awaitedChanges.accumulateAndGet(wanted, Math::max);
+    }
+
+    /**
+     * The form of {@link #catchUp} that does not block. A publication that gets a prerequisite must {@link #apply} the selectors when it is sent.
+     *
+     * @return nothing if the replica has caught up
+     */
+    List<Prerequisite> prepare(long timeoutNanos) {
+        long wanted = changes.get();
+        if (awaitedChanges.get() >= wanted) {
+            return List.of();
+        }
+        Attempt started;
+        synchronized (this) {
+            if (attempt != null
+                    && attempt.changes() >= wanted
+                    && !attempt.end().getFirst().isDone()) {
+                return attempt.end();
+            }
+            started = new Attempt(List.of(new Prerequisite(client.order())), wanted);
+            attempt = started;
+        }
+        // The wait counts against the timeout of the publications, which must leave time to send them.
+        long lagNanos = Math.min(timeoutNanos / 2, MAX_LAG_NANOS);
+        try {
+            var _ = client.readIndex(timeoutNanos)
+                    .thenCompose(read -> client.stateWatch()
+                            .whenApplied(client::state, read.index(), lagNanos)
+                            .handle((state, lagging) -> state != null))
+                    .whenComplete((current, error) -> end(started, error));
+        } catch (RuntimeException | Error e) {
+            end(started, e);
+        }
+        return started.end();
+    }
+
+    /** It must not fail, or the publications would wait forever [D5]. */
+    private void end(Attempt ended, @Nullable Throwable error) {
+        while (true) {
+            try {
+                Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+                if (error == null) {
+                    awaitedChanges.accumulateAndGet(ended.changes(), Math::max);
+                }
+                ended.end()
+                        .getFirst()
+                        .complete(
+                                error == null
+                                        ? null
+                                        : () -> Failures.notSent("the subscriptions could not be read", cause));
+                return;
+            } catch (Error e) {
+                OutOfMemory.backOff(e);
+            }
+        }
     }
 
     private static @Nullable QueueSettings withSelector(Action action) {

@@ -56,13 +56,22 @@ public final class StateWatch {
 
     /** Blocks until the published state includes an entry, ignoring interrupts. */
     public void awaitApplied(Supplier<@Nullable GridState> published, long index, long timeoutNanos) {
-        CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        try {
+            var _ = whenApplied(published, index, timeoutNanos).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** The first published state that is found to include an entry. Dependent stages must not block or run application code. */
+    CompletableFuture<GridState> whenApplied(Supplier<@Nullable GridState> published, long index, long timeoutNanos) {
+        CompletableFuture<GridState> applied = new CompletableFuture<>();
         Watcher watcher = new Watcher() {
             @Override
             public void check() {
                 GridState state = published.get();
                 if (state != null && state.appliedIndex() >= index) {
-                    applied.complete(true);
+                    applied.complete(state);
                 }
             }
 
@@ -73,21 +82,18 @@ public final class StateWatch {
         };
         watcher.check();
         if (applied.isDone()) {
-            return;
+            return applied;
         }
         TaskTimer.Task timeout = schedule(
                 timeoutNanos,
                 () -> watcher.fail(new OverloadedException(
                         "not executed: this node lags behind the leader by more than operation.timeout")));
-        try {
-            add(watcher);
-            applied.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        } finally {
+        add(watcher);
+        var _ = applied.whenComplete((state, error) -> {
             remove(watcher);
             timeout.cancel();
-        }
+        });
+        return applied;
     }
 
     /** Reports that a new state is published, in constant time. */

@@ -198,7 +198,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E element) {
-        return sendAsync(offerAction(element), ClusterQueue::added);
+        return sendAsync(plainOffer(element), ClusterQueue::added);
     }
 
     @Override
@@ -206,7 +206,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         List<byte[]> bodies = encodeAll(elements);
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : sendAsync(selected(new QueueAction.Offer(name, bodies)), ClusterQueue::added);
+                : sendAsync(new QueueAction.Offer(name, bodies), ClusterQueue::added);
     }
 
     @Override
@@ -250,7 +250,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<OfferResult> offerAsync(E element, OfferOptions options) {
-        return sendAsync(selected(offerWith(element, options)), this::result);
+        return sendAsync(offerWith(element, options), this::result);
     }
 
     /** The number of a publication in its topic would name another element in a subscription. */
@@ -323,8 +323,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private <T> CompletableFuture<T> sendAsync(Action offer, Function<WriteResult, T> mapping) {
         SendTrace trace = SendTrace.start(offer, client);
         return trace == null
-                ? calls.writeAsync(offer, mapping)
-                : trace.runAsync(() -> calls.writeAsync(trace.addTo(offer), trace.endingBefore(mapping)));
+                ? submit(offer, mapping)
+                : trace.runAsync(() -> submit(trace.addTo(offer), trace.endingBefore(mapping)));
+    }
+
+    private <T> CompletableFuture<T> submit(Action offer, Function<WriteResult, T> mapping) {
+        return Names.isTopic(name) ? calls.publishAsync(offer, mapping) : calls.writeAsync(offer, mapping);
     }
 
     /**
