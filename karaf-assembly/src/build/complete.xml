@@ -40,7 +40,7 @@
 
     <!-- bin/stop and bin/status run bin/karaf. -->
     <replace dir="${home}/bin" includes="client,karaf,start" token="&#10;main &quot;$@&quot;"
-             value="&#10;. &quot;$${DIRNAME}/ngrid-java&quot;&#10;require_java&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
+             value="&#10;. &quot;$${DIRNAME}/ngrid-java&quot;&#10;check_java_version&#10;main &quot;$@&quot;" failOnNoReplacements="true"/>
     <replace dir="${home}/bin" includes="client.bat,karaf.bat" token="&#10;:Check_JAVA_END"
              value="&#10;:Check_JAVA_END&#10;call &quot;%DIRNAME%ngrid-java.bat&quot;&#10;if errorlevel 1 exit /b 2"
              failOnNoReplacements="true"/>
