@@ -109,6 +109,9 @@ public final class Mutants {
             Map.entry("302", 12_000_098L),
             Map.entry("303", 12_000_098L),
             Map.entry("304", 12_000_043L),
+            Map.entry("305", 10_000_001L),
+            Map.entry("306", 10_000_001L),
+            Map.entry("307", 10_000_001L),
             Map.entry("49", 8L),
             Map.entry("51", 3L));
 
@@ -605,10 +608,28 @@ public final class Mutants {
                     ""),
             Mutant.of(
                     "87",
-                    "TTLs stand still after a planned transfer",
+                    "TTLs stand still after an election",
                     STATE + "Execution.java",
-                    "&& EpochStart.isPlanned(entry)",
+                    "planned || empty || hasPromptTimers()",
+                    "planned || empty"),
+            Mutant.of(
+                    "305",
+                    "a declared TTL expires the backlog",
+                    STATE + "DataLoss.java",
+                    "queue.wouldExpire(ttl.toNanos(), execution.now())",
+                    "false"),
+            Mutant.of(
+                    "306",
+                    "a program's rollback keeps a TTL",
+                    STATE + "DeclarationRules.java",
+                    "&& dropsData(setting)",
                     "&& false"),
+            Mutant.of(
+                    "307",
+                    "a TTL is reset while another instance declares it",
+                    STATE + "DeclarationRules.java",
+                    "otherSource(key, inEffect, this::isRunning)",
+                    "null"),
             Mutant.of(
                     "110",
                     "one queue's use of memory stops the receives of all",
