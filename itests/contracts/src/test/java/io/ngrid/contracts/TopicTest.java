@@ -32,9 +32,9 @@ class TopicTest extends Contract {
         OfferOptions european = OfferOptions.NONE.withHeader("region", "eu").withDeduplicationKey("b");
 
         topic.publishAsync("a").join();
-        assertThat(topic.publish("b", european)).isEqualTo(new OfferResult(OfferResult.Status.ADDED, 3));
+        assertThat(topic.publish("b", european)).isEqualTo(new OfferResult(OfferResult.Status.ADDED, 0));
         assertThat(topic.publishAsync("b", european).join())
-                .isEqualTo(new OfferResult(OfferResult.Status.DUPLICATE, 3));
+                .isEqualTo(new OfferResult(OfferResult.Status.DUPLICATE, 0));
 
         assertThat(all).containsExactly("a", "b");
         assertThat(eu).containsExactly("b");

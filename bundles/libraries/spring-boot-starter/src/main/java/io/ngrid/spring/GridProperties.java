@@ -1,6 +1,10 @@
 package io.ngrid.spring;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.node.settings.DataFiles;
+import io.ngrid.node.settings.NodeSettings;
+import io.ngrid.spi.settings.Value;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -164,7 +168,16 @@ final class GridProperties {
         if (!errors.isEmpty()) {
             throw new ConfigurationException(String.join("\n", errors));
         }
+        if (isNewNode()) {
+            sections.forEach(Section::refuseMistakes);
+        }
         return this;
+    }
+
+    /** Whether the properties show that the node has no data yet, so that a refusal cannot make any unreachable. */
+    private boolean isNewNode() {
+        Path directory = node().readFile(file -> file.read(NodeSettings.DATA_DIRECTORY, Value.PATH));
+        return node().flag(Group.TEST_NODE, false) || (directory != null && !DataFiles.holdsData(directory));
     }
 
     void logIgnored() {

@@ -3,6 +3,7 @@ package io.ngrid.spring;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.SettingException;
+import io.ngrid.spi.settings.TypingMistakes;
 import io.ngrid.spi.settings.Value;
 import java.util.HashMap;
 import java.util.Locale;
@@ -17,6 +18,7 @@ final class Section {
     private final String label;
     private final Map<String, String> values = new HashMap<>();
     private final Map<String, @Nullable String> origins = new HashMap<>();
+    private boolean toleratesMistakes = true;
 
     /** @param label the part of the properties between the group and the key; empty for the node */
     Section(Group group, String label) {
@@ -57,13 +59,17 @@ final class Section {
         origins.put(key, origin);
     }
 
+    void refuseMistakes() {
+        toleratesMistakes = false;
+    }
+
     /** Applies a parser of Karaf's files. The label is the default of the key {@code name}. */
     <T> T readFile(Function<ConfigFile, T> parser) {
         return read(given -> {
             if (group != Group.NODE) {
                 given.putIfAbsent("name", label);
             }
-            return parser.apply(ConfigFile.verbatim(given));
+            return parser.apply(ConfigFile.verbatim(given, toleratesMistakes));
         });
     }
 
@@ -79,8 +85,8 @@ final class Section {
                 return parser.apply(new HashMap<>(given));
             } catch (SettingException e) {
                 String first = problems.putIfAbsent(e.key(), e.problem());
-                if (first != null) {
-                    throw error(e.key(), first);
+                if (first != null || TypingMistakes.isCauseOf(e)) {
+                    throw error(e.key(), first == null ? e.problem() : first);
                 }
                 given.computeIfPresent(e.key(), (key, text) -> translated(text));
             }

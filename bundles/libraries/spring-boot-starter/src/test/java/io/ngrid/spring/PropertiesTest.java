@@ -57,6 +57,8 @@ class PropertiesTest {
             ngrid.peers[1]=127.0.0.1:1              | [ngrid.peers[1]] were left unbound
             ngrid.queue.orders.element.ttl=PT0.5S   | ngrid.queue.orders.element.ttl = PT0.5S is not allowed
             ngrid.queue.orders.element.ttl=3600     | ngrid.queue.orders.element.ttl = 3600 is not allowed
+            ngrid.queue.orders.element.ttl=1M       | M could mean minutes or months
+            ngrid.queue.orders.policy=mail.* # all  | a comment must be on a separate line
             ngrid.queue.orders.key.rate=10/1s       | only together with order = fair
             ngrid.queue.orders.CODEC=string         | has another value
             ngrid.worker.shiping.enabled=false      | ngrid.worker.shiping.queue
@@ -83,6 +85,26 @@ class PropertiesTest {
 
         assertThatThrownBy(() -> run(beans -> {}, "spring.config.location=" + file.toUri()))
                 .hasStackTraceContaining("application.properties] - 2:13: ngrid.nodez is unknown");
+    }
+
+    @Test
+    void aTypingMistakeStopsOnlyANodeWithoutData() {
+        String node =
+                "ngrid.port=0\nngrid.queue.orders.codec=string\nngrid.data.directory=" + directory.resolve("data");
+        String mistake = "ngrid.queue.orders.element.ttl=1M";
+        for (int start = 0; start < 2; start++) {
+            assertThatThrownBy(() -> run(_ -> {}, node, mistake))
+                    .hasStackTraceContaining("M could mean minutes or months");
+        }
+
+        run(_ -> {}, node).close();
+
+        try (var context = run(_ -> {}, node, mistake)) {
+            assertThat(context.getBean(NGridNode.class)
+                            .queue("orders", Codecs.string())
+                            .offer("tea"))
+                    .isTrue();
+        }
     }
 
     @Test

@@ -55,6 +55,7 @@ public final class ConfigFile {
     private final @Nullable RawConfigFile rawFile;
     private final String source;
     private final boolean verbatim;
+    private final boolean toleratesMistakes;
 
     /**
      * Wraps a configuration. It reads the file, and waits up to 2 s for one that is being written.
@@ -62,11 +63,12 @@ public final class ConfigFile {
      * @param configuration the properties, including those that the container adds
      */
     public ConfigFile(Map<String, ?> configuration) {
-        this(configuration, false);
+        this(configuration, false, false);
     }
 
-    private ConfigFile(Map<String, ?> configuration, boolean verbatim) {
+    private ConfigFile(Map<String, ?> configuration, boolean verbatim, boolean toleratesMistakes) {
         this.verbatim = verbatim;
+        this.toleratesMistakes = toleratesMistakes;
         configuration.forEach((name, value) -> {
             String key = repaired(name).replace(BYTE_ORDER_MARK, "");
             boolean comment = !key.equals(repaired(name)) && key.matches("([#!].*)?");
@@ -88,10 +90,11 @@ public final class ConfigFile {
      * Wraps values from a source that resolves its own escapes and variables. A line break or a dollar sign is no damage there.
      *
      * @param values the keys and values
+     * @param toleratesMistakes whether {@link TypingMistakes} are only logged, because a refusal could stop a node that has data
      * @return the configuration
      */
-    public static ConfigFile verbatim(Map<String, ?> values) {
-        return new ConfigFile(values, true);
+    public static ConfigFile verbatim(Map<String, ?> values, boolean toleratesMistakes) {
+        return new ConfigFile(values, true, toleratesMistakes);
     }
 
     /**
@@ -230,9 +233,8 @@ public final class ConfigFile {
         }
     }
 
-    /** A program whose properties are refused does not start, and neither does the node that it embeds. */
     private void refuse(String key, String text, TypingMistakes.Mistake mistake) {
-        if (!verbatim) {
+        if (!toleratesMistakes) {
             throw error(key, "= " + Printable.value(text) + " is not allowed: " + mistake.remedy(), mistake);
         }
         LOG.warn(
