@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * fresh    -> member    it forms the cluster, or receives an entry that lists its storage ID
  * fresh    -> learner   it receives an entry without its storage ID from a cluster that admits learners [M2]
- * fresh    -> excluded  it receives such an entry from a cluster that does not admit learners
+ * fresh    -> excluded  it receives such an entry from a cluster that was formed before learners existed
+ * fresh    -> fresh     it receives such an entry from a cluster that does not admit learners yet, and waits
  * excluded -> fresh     the sender disconnects; it may return without a cluster, as a single node does when given peers
  * excluded -> learner   the cluster has started to admit learners
  * restored -> member    all listed peers are fresh; it founds the cluster from its backup [M10]
@@ -37,7 +38,8 @@ import org.slf4j.LoggerFactory;
 public final class FormationCore implements Formation {
     private static final Logger LOG = LoggerFactory.getLogger(FormationCore.class);
 
-    private record Exclusion(Member by, String reason) {}
+    /** @param waits whether the cluster only has to finish its start, or cease to be provisional */
+    private record Exclusion(Member by, String reason, boolean waits) {}
 
     private final FormationOptions options;
     private final Member self;
@@ -91,7 +93,7 @@ public final class FormationCore implements Formation {
             if (decision != null) {
                 return List.of(decision);
             }
-        } else if (entry == null && !isExcluded() && mayForm()) {
+        } else if (entry == null && exclusion == null && mayForm()) {
             form(out);
         }
         if (nowNanos >= nextNanos) {
@@ -111,7 +113,7 @@ public final class FormationCore implements Formation {
 
     @Override
     public boolean isExcluded() {
-        return exclusion != null;
+        return exclusion != null && !exclusion.waits;
     }
 
     @Override
@@ -152,12 +154,20 @@ public final class FormationCore implements Formation {
     }
 
     private void adoptOrExclude(Member from, FormationNotice notice, Configuration formed, List<FormationEffect> out) {
-        if (!isExcluded() && formed.isVoter(self) || notice.level() >= ReplayLevels.MEMBERS) {
+        if (exclusion == null && formed.isVoter(self) || notice.level() >= ReplayLevels.MEMBERS) {
             exclusion = null;
             adopt(Objects.requireNonNull(notice.entry()), out);
             return;
         }
-        if (isExcluded()) {
+        if (exclusion != null) {
+            return;
+        }
+        if (formed.level() >= ReplayLevels.MEMBERS) {
+            exclusion = new Exclusion(
+                    from,
+                    "waiting for " + from.node() + " to admit this node. To form a cluster with it, give it the"
+                            + " same peers. To join it as a learner, list only its address",
+                    true);
             return;
         }
         Member named = formed.voter(self.node());
@@ -165,7 +175,7 @@ public final class FormationCore implements Formation {
                 ? "cluster " + formed.cluster() + " was formed without " + self.node() + ", by " + formed.voters()
                 : "cluster " + formed.cluster() + " was formed with storage " + named.storage() + " of " + self.node()
                         + ", this one is " + self.storage();
-        exclusion = new Exclusion(from, reason);
+        exclusion = new Exclusion(from, reason, false);
         out.add(new FormationEffect.Excluded(reason));
     }
 

@@ -9,6 +9,7 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.ReplayLevels;
@@ -349,7 +350,7 @@ class FormationTest {
 
     /** Happens when the nodes were single-node clusters, and one still is when the others restart with empty disks. */
     @Test
-    void exclusionEndsWhenExcludingNodeDisconnects() {
+    void waitForAdmissionEndsWhenTheSingleNodeDisconnects() {
         FormationSim sim = fresh(3, 0);
         FormationSim.Node alone = sim.add(3, List.of(), 0);
         sim.wipe(alone);
@@ -358,18 +359,36 @@ class FormationTest {
         sim.start(sim.node(1));
         sim.start(sim.node(2));
         sim.settle();
-        assertThat(sim.node(1).excluded).contains("was formed without node-1");
-        assertThat(sim.node(1).core.isExcluded()).isTrue();
+        assertThat(sim.node(1).entry).isNull();
+        assertThat(sim.node(1).core.reason()).startsWith("waiting for node-3 to admit this node");
 
         sim.crash(alone);
         sim.wipe(alone);
-        assertThat(sim.node(1).core.isExcluded()).isFalse();
+        assertThat(sim.node(1).core.reason()).doesNotContain("to admit");
         sim.start(sim.node(3));
         sim.settle();
         assertThat(sim.nodes.subList(0, 3))
                 .extracting(FormationSim.Node::cluster)
                 .doesNotContainNull()
                 .containsOnly(sim.node(1).cluster());
+    }
+
+    @Test
+    void nodeThatStartsBeforeItsClusterAdmitsLearnersWaitsAndJoins() {
+        FormationCore core = highestOfTwo();
+        Member one = SimCluster.member(1);
+        LogEntry entry = FormationEntry.write(
+                new Configuration(new ClusterId(new UUID(5, 5)), List.of(one), 0, FeatureLevel.LATEST));
+        StorageId two = SimCluster.member(2).storage();
+
+        assertThat(core.handle(new FormationEvent.Received(one, new FormationNotice(two, List.of(), 0, entry)), 0))
+                .noneMatch(effect ->
+                        effect instanceof FormationEffect.Excluded || effect instanceof FormationEffect.Adopt);
+        assertThat(core.isExcluded()).isFalse();
+
+        FormationNotice admits = new FormationNotice(two, List.of(), 0, entry, FeatureLevel.LATEST);
+        assertThat(core.handle(new FormationEvent.Received(one, admits), 0))
+                .anyMatch(FormationEffect.Adopt.class::isInstance);
     }
 
     @Test
