@@ -13,7 +13,7 @@ public enum NodeState {
     /** The node is the leader. */
     LEADER,
     /**
-     * The cluster has rejected the node, for example because it presents different storage under a known node ID.
+     * The cluster has rejected the node, for example because it presents different storage under a known node ID, or is a learner with too little memory.
      * {@link NGridNode#reason} has the details.
      */
     REFUSED,

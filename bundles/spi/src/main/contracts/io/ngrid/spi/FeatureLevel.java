@@ -26,6 +26,12 @@ public final class FeatureLevel {
     /** An online restore or import raises the sequences above those of its source. */
     public static final int RAISED_SEQUENCES = 16;
 
+    /** A node that supports this level reads a LEARNER_NOTICE, whatever the level of its cluster. */
+    public static final int LEARNER_NOTICES = 16;
+
+    /** A repeated configuration ends a provisional cluster, so that a single node without data can admit a learner. */
+    public static final int CONFIRMED_CLUSTERS = 16;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 16;
 

@@ -30,6 +30,7 @@ final class Endpoint implements Transport {
     private final TransportOptions options;
     private final TreeMap<NodeId, Connection> latest = new TreeMap<>();
     private final TreeMap<NodeId, String> refusals = new TreeMap<>();
+    private final TreeMap<NodeId, NodeInfo> known = new TreeMap<>();
     private final List<Runnable> pendingEvents = new ArrayList<>();
     private boolean alive;
 
@@ -169,14 +170,19 @@ final class Endpoint implements Transport {
 
     @Override
     public List<PeerStatus> peers() {
-        List<PeerStatus> peers = new ArrayList<>();
         for (Endpoint other : network.endpoints()) {
             if (other != this) {
-                NodeInfo info = new NodeInfo(other.options.node(), other.options.host(), other.options.port());
-                peers.add(new PeerStatus(info, ends.containsKey(other.node()), 0, 0, 0, 0, 0, 0, 0, false, ""));
+                known.put(other.node(), new NodeInfo(other.node(), other.options.host(), other.options.port()));
             }
         }
-        return peers;
+        return known.values().stream()
+                .map(info -> new PeerStatus(info, ends.containsKey(info.id()), 0, 0, 0, 0, 0, 0, 0, false, ""))
+                .toList();
+    }
+
+    @Override
+    public void forget(NodeId node) {
+        known.remove(node);
     }
 
     /**

@@ -51,6 +51,28 @@ class FirstPeersTest extends ThreeNodeFixture {
     }
 
     @Test
+    void singleNodeWithoutDataAdmitsANodeThatListsOnlyIt() {
+        second.start(cluster.template(second).peers(first.address()).build());
+        cluster.time().runFor(SECOND);
+        first.start(cluster.template(first).peers().build());
+
+        cluster.await(
+                second.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        assertThat(Objects.requireNonNull(first.state()).isProvisional()).isFalse();
+        assertOneVoter();
+    }
+
+    @Test
+    void nodeThatListsSeveralPeersWaitsForASingleNodeWithoutData() {
+        first.start(cluster.template(first).peers().build());
+        second.start();
+        cluster.time().runFor(5 * SECOND);
+
+        assertThat(second.is(NodeState.FORMING)).isTrue();
+        assertThat(Objects.requireNonNull(first.state()).isProvisional()).isTrue();
+    }
+
+    @Test
     void promotesListedNodesInOneChange() {
         startAloneWithData();
         restart(cluster.template(first));

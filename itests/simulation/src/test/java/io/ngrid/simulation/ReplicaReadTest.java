@@ -346,7 +346,8 @@ class ReplicaReadTest {
                         beat.replyRequested(),
                         new StateHash(comparedIndex, from.value().hashCode()),
                         beat.refusesWrites(),
-                        beat.queuesMemoryMax())
+                        beat.queuesMemoryMax(),
+                        beat.size())
                 : message;
     }
 

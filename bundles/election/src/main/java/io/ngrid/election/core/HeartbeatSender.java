@@ -135,6 +135,7 @@ final class HeartbeatSender {
                         replyRequested,
                         stateHash,
                         false,
-                        0));
+                        0,
+                        null));
     }
 }

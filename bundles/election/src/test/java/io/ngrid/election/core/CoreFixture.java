@@ -161,7 +161,8 @@ final class CoreFixture {
                 false,
                 StateHash.NONE,
                 false,
-                0);
+                0,
+                null);
     }
 
     static boolean granted(List<ElectionEffect> effects) {

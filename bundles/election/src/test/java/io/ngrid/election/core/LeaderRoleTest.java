@@ -194,7 +194,8 @@ class LeaderRoleTest {
                 true,
                 StateHash.NONE,
                 false,
-                0);
+                0,
+                null);
         List<ElectionEffect> effects = node.receive(probe, member(1));
 
         assertThat(effects).hasSize(1);

@@ -106,7 +106,8 @@ class RememberedMembersTest {
         nodes.start(4).catchUp();
         awaitListed(3, 4);
         nodes.stop(4);
-        await().atMost(Timeouts.HANG).until(() -> peers(3).stream().anyMatch(peer -> !peer.connected()));
+        await().atMost(Timeouts.HANG)
+                .until(() -> peers(3).stream().noneMatch(peer -> peer.node().equals(id(4))));
         assertThat(await().atMost(Timeouts.HANG)
                         .ignoreExceptionsMatching(MembershipChanges::isPrematureOrMeetsElection)
                         .until(() -> view(1).remove(id(4)), Objects::nonNull))

@@ -123,7 +123,7 @@ public interface NodeMXBean {
     long getQueuesMemoryBytes();
 
     @Description(
-            value = "Memory budget of all queues: the lowest limit of the connected nodes (queues.memory.max).",
+            value = "Memory budget of all queues: the lowest limit of the connected voters (queues.memory.max).",
             unit = "bytes")
     long getQueuesMemoryMax();
 

@@ -109,6 +109,13 @@ final class Leader {
         }
     }
 
+    void onSnapshotRequested(Member from, Effects out) {
+        Progress follower = followers.get(from);
+        if (follower != null) {
+            follower.onSnapshotRequested(out);
+        }
+    }
+
     void onSnapshotPinned(Member to, long index) {
         Progress follower = followers.get(to);
         if (follower != null) {

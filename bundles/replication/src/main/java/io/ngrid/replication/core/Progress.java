@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * PROBE     one empty request is in flight; an ack leads to STREAM, a rejection to a lower PROBE or to SNAPSHOT
  * STREAM    requests are pipelined up to the in-flight limit; a rejection leads to PROBE
- * SNAPSHOT  the entries it needs have been compacted [C1]; installing a snapshot leads to PROBE
+ * SNAPSHOT  the entries it needs have been compacted [C1], or it declines them [M12]; installing a snapshot leads to PROBE
  * any       a new connection leads to PROBE
  * </pre>
  *
@@ -208,6 +208,13 @@ final class Progress {
         }
         lower = Math.max(match + 1, lower);
         probe(Math.max(lower, log.firstIndex()));
+    }
+
+    /** [M12] The request answers a probe, so it is stale in any other mode. */
+    void onSnapshotRequested(Effects out) {
+        if (connected && mode == Mode.PROBE) {
+            requestSnapshot(out);
+        }
     }
 
     /** Sends as many requests as the mode and the in-flight limit allow. */
@@ -422,7 +429,7 @@ final class Progress {
         clear();
         out.emit(new ReplicationEffect.SnapshotNeeded(member));
         LOG.info(
-                "follower={} state=behind firstIndex={}: it needs a snapshot because the entries it lacks have been compacted",
+                "follower={} state=behind firstIndex={}: it needs a snapshot, because it cannot catch up from the log",
                 member,
                 log.firstIndex());
     }

@@ -113,6 +113,8 @@ public final class ReplicationCore implements Replication {
             leader.preferFollower(moved.node());
         } else if (event instanceof ReplicationEvent.CommitAwaited awaited) {
             leader.onCommitAwaited(awaited.follower(), awaited.index(), out);
+        } else if (event instanceof ReplicationEvent.SnapshotRequested requested) {
+            leader.onSnapshotRequested(requested.from(), out);
         } else if (event instanceof ReplicationEvent.SnapshotPinned pinned) {
             leader.onSnapshotPinned(pinned.to(), pinned.index());
         } else if (event instanceof ReplicationEvent.SnapshotProgressed moved) {

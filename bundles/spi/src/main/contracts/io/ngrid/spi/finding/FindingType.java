@@ -34,7 +34,7 @@ public enum FindingType {
                     + " corrupt files refills automatically, once per start, when the others have a leader."),
     NODE_REFUSED(
             Section.CRITICAL,
-            "A node is [out of service](status.md#node-status), because the cluster rejects it.",
+            "A node is [out of service](status.md#node-status), because the cluster rejects it, or it is a [learner with too little memory](membership.md#small-learners).",
             "Follow the reason that it gives. Most causes need a corrected configuration or data directory, and a restart."),
     STORAGE_UNREPAIRABLE(
             Section.CRITICAL,

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the running hash of the sender's state at the index currently being compared [R6]
  * @param refusesWrites whether the sender is a leader that rejects writes; used only in its followers' status [M9]
  * @param queuesMemoryMax the heap in bytes that the sender has for the element state of queues [Q33]; 0 if it reports none
+ * @param size from a leader to a learner, the memory that the state takes [M12]; otherwise null
  */
 public record Heartbeat(
         long epoch,
@@ -48,16 +49,18 @@ public record Heartbeat(
         boolean replyRequested,
         StateHash state,
         boolean refusesWrites,
-        long queuesMemoryMax)
+        long queuesMemoryMax,
+        @Nullable StateSize size)
         implements Message {
     /**
      * Returns a copy with the fields that the election core does not know.
      *
      * @param rejects see {@link #refusesWrites}
      * @param memoryMax see {@link #queuesMemoryMax}
+     * @param stateSize see {@link #size}
      * @since 1.5
      */
-    public Heartbeat with(boolean rejects, long memoryMax) {
+    public Heartbeat with(boolean rejects, long memoryMax, @Nullable StateSize stateSize) {
         return new Heartbeat(
                 epoch,
                 leader,
@@ -75,7 +78,8 @@ public record Heartbeat(
                 replyRequested,
                 state,
                 rejects,
-                memoryMax);
+                memoryMax,
+                stateSize);
     }
 
     /**

@@ -22,4 +22,5 @@ public sealed interface Message
                 FormationNotice,
                 StorageHistories,
                 ClockReport,
+                LearnerNotice,
                 ManagementMessage {}

@@ -85,6 +85,13 @@ public sealed interface ReplicationEvent {
     record DiskReported(Member from, boolean impaired, long lastIndex) implements ReplicationEvent {}
 
     /**
+     * Leader only: a learner accepts a snapshot, but not the entries that lead to it [M12].
+     *
+     * @param from the learner
+     */
+    record SnapshotRequested(Member from) implements ReplicationEvent {}
+
+    /**
      * Leader only: a different node now submits most of the writes [R5].
      *
      * @param node that node; may be the leader

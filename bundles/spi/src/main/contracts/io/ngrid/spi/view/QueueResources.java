@@ -6,7 +6,7 @@ import java.util.List;
  * The memory and disk space that queues share, as seen by one node [Q33] [Q34].
  *
  * @param memoryBytes the estimated heap of the element state of all queues
- * @param budgetBytes the lowest limit of this node and its connected peers; 0 if the node has not joined a cluster
+ * @param budgetBytes the lowest limit of the connected voters; 0 if the node has not joined a cluster
  * @param budgetNode the node with that limit; empty if there is none
  * @param problem why this node's heap or limit is too small; empty if it is not
  * @param largest the queues that use most of each resource, and are therefore the first to be rejected; largest first

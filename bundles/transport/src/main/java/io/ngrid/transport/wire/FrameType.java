@@ -27,6 +27,7 @@ public enum FrameType {
     RETAINED_REQUEST(50),
     FORMATION(64),
     STORAGE_HISTORIES(65),
+    LEARNER_NOTICE(66),
     MANAGEMENT(80);
 
     private static final @Nullable FrameType[] BY_CODE = new FrameType[256];

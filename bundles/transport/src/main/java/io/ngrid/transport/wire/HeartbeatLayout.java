@@ -1,12 +1,14 @@
 package io.ngrid.transport.wire;
 
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.StateSize;
 
 final class HeartbeatLayout implements Layout<Heartbeat> {
     @Override
     public void write(Heartbeat value, BodyWriter out) {
-        boolean reportsMemory = value.queuesMemoryMax() > 0;
-        out.u8(reportsMemory ? 3 : 2)
+        StateSize size = value.size();
+        int version = size != null ? 4 : value.queuesMemoryMax() > 0 ? 3 : 2;
+        out.u8(version)
                 .varint(value.epoch())
                 .nodeOrNone(value.leader())
                 .position(value.last())
@@ -23,8 +25,11 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 .bool(value.replyRequested())
                 .stateHash(value.state())
                 .bool(value.refusesWrites());
-        if (reportsMemory) {
+        if (version >= 3) {
             out.varint(value.queuesMemoryMax());
+        }
+        if (size != null) {
+            out.bool(true).varint(size.queuesBytes()).varint(size.mapsBytes()).varint(size.budgetBytes());
         }
     }
 
@@ -48,6 +53,7 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 in.bool(),
                 in.stateHash(),
                 version >= 2 && in.bool(),
-                version >= 3 ? in.number() : 0);
+                version >= 3 ? in.number() : 0,
+                version >= 4 && in.bool() ? new StateSize(in.number(), in.number(), in.number()) : null);
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.transport.wire;
 
+import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.BodyResponse;
@@ -11,6 +12,7 @@ import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LeadershipTransfer;
+import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.ManagementMessage;
@@ -206,6 +208,18 @@ final class Layouts {
                         value -> value.body().length + 16));
         add(FrameType.FORMATION, FormationNotice.class, new FormationLayout());
         add(FrameType.STORAGE_HISTORIES, StorageHistories.class, new StorageHistoriesLayout());
+        add(
+                FrameType.LEARNER_NOTICE,
+                LearnerNotice.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.node(value.learner().node())
+                                .uuid(value.learner().storage().value())
+                                .varint(value.start())
+                                .u8(value.kind().code()),
+                        in -> new LearnerNotice(
+                                new Member(in.node(), new StorageId(in.uuid())),
+                                in.number(),
+                                in.code(LearnerNotice.Kind::of))));
     }
 
     private Layouts() {}

@@ -146,14 +146,14 @@ class FramesTest {
         }
     }
 
-    /** A heartbeat without a memory limit is written in version 2, but every later version has that field. */
+    /** A heartbeat is written in the lowest version that holds it. Versions 3 and 4 each add one byte to say that their field is absent. */
     private static byte[] inLatestVersion(Frame frame, byte[] body) {
-        if (!(frame instanceof Frame.Payload payload && payload.message() instanceof Heartbeat) || body[0] != 2) {
+        if (!(frame instanceof Frame.Payload payload && payload.message() instanceof Heartbeat)) {
             return body;
         }
-        byte[] withoutLimit = Arrays.copyOf(body, body.length + 1);
-        withoutLimit[0] = 3;
-        return withoutLimit;
+        byte[] latest = Arrays.copyOf(body, body.length + 4 - body[0]);
+        latest[0] = 4;
+        return latest;
     }
 
     @Property(tries = 300)

@@ -20,6 +20,7 @@ import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LeadershipTransfer;
+import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.ManagementMessage;
@@ -28,6 +29,7 @@ import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
+import io.ngrid.spi.message.StateSize;
 import io.ngrid.spi.message.StorageHistories;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
@@ -65,7 +67,8 @@ final class Messages {
                         flag(),
                         new StateHash(number(), random.nextLong()),
                         flag(),
-                        flag() ? 0 : number()),
+                        flag() ? 0 : number(),
+                        flag() ? null : new StateSize(number(), number(), number())),
                 new ElectionRequest(flag(), number(), position(), number(), flag()),
                 new ElectionResponse(flag(), number(), number(), flag(), number()),
                 new LeadershipTransfer(number(), number(), flag()),
@@ -81,6 +84,10 @@ final class Messages {
                 new ClientRequest(bytes()),
                 new ClientResponse(bytes()),
                 new ManagementMessage(bytes()),
+                new LearnerNotice(
+                        new Member(node(), new StorageId(uuid())),
+                        number(),
+                        LearnerNotice.Kind.of(1 + random.nextInt(5))),
                 new ClockReport(number(), number(), number(), number(), number(), flag()),
                 new FormationNotice(
                         new StorageId(uuid()), list(this::node), random.nextInt(8), flag() ? entry() : null),

@@ -243,6 +243,7 @@ public record GroupBootstrap(
     }
 
     public static MemoryBudget.Options memoryOptions(NGridConfig config) {
-        return new MemoryBudget.Options(Runtime.getRuntime().maxMemory(), NodeSettings.QUEUES_MEMORY_MAX.in(config));
+        return new MemoryBudget.Options(
+                Runtime.getRuntime().maxMemory(), NodeSettings.QUEUES_MEMORY_MAX.in(config), config.mapsMemoryMax());
     }
 }

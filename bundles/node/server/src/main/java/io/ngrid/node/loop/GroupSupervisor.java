@@ -64,6 +64,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>The {@link MigrationGate} changes the states of the last two rows to STARTING or REFUSED while the applied feature level is too low.
+ * While the {@link MemoryGate} is closed, an open node has neither a group nor formation, and is REFUSED.
  *
  * <p>A removed lifecycle is also open, so it can be suspended. Formation keeps running beside an open group, because it answers nodes
  * that join. It also keeps running in the suspension that loads a large snapshot, and {@link #dropCluster} starts it even on a degraded node.
@@ -81,6 +82,7 @@ final class GroupSupervisor implements GroupHost {
     final RestoreGate restore;
     final Suspension suspension;
     final RefillPolicy refillPolicy;
+    final MemoryGate memoryGate;
 
     private final NGridConfig config;
     private final NodeContext node;
@@ -105,6 +107,7 @@ final class GroupSupervisor implements GroupHost {
         formation = new FormationDriver(config, node, this::adopt, this::foundRestore, this::discardRestore);
         restore = new RestoreGate(node);
         migration = new MigrationGate(node);
+        memoryGate = new MemoryGate(GroupBootstrap.memoryOptions(config));
         suspension = new Suspension(config.nodeId());
         refillPolicy = new RefillPolicy(node.now());
     }
@@ -112,6 +115,9 @@ final class GroupSupervisor implements GroupHost {
     NodeState state() {
         if (suspension.isActive()) {
             return NodeState.STARTING;
+        }
+        if (memoryGate.isClosed() && isMember()) {
+            return NodeState.REFUSED;
         }
         if (awaitsRestore()) {
             return node.group() != null || restore.refusal().isEmpty() ? NodeState.FORMING : NodeState.REFUSED;
@@ -122,6 +128,10 @@ final class GroupSupervisor implements GroupHost {
     String reason() {
         if (suspension.isActive()) {
             return suspension.reason();
+        }
+        String tooSmall = memoryGate.reason();
+        if (tooSmall != null && isMember()) {
+            return tooSmall;
         }
         if (awaitsRestore()) {
             String refusal = restore.refusal();
@@ -136,7 +146,11 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private boolean awaitsRestore() {
-        return restore.isClosed() && lifecycle.isOpen() && !lifecycle.isRemoved();
+        return restore.isClosed() && isMember();
+    }
+
+    private boolean isMember() {
+        return lifecycle.isOpen() && !lifecycle.isRemoved();
     }
 
     NodeStatus publishStatus(long now) {
@@ -147,7 +161,7 @@ final class GroupSupervisor implements GroupHost {
                 reason(),
                 node.identity.get(),
                 node.group(),
-                transport == null ? List.of() : transport.peers(),
+                transport == null ? List.of() : node.learners.withoutClosed(transport.peers()),
                 node.proxy(),
                 node.published.state());
         node.published.publish(status, Figures.of(node.group()), node.status.takeCatalogChanges());
@@ -270,6 +284,7 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private void openGroup(GroupBootstrap bootstrap, long now) {
+        openMemoryGate();
         Group store = bootstrap.group();
         GuardedLanes lanes = memory.opening(store);
         NodeDependencies dependencies = node.dependencies;
@@ -375,6 +390,13 @@ final class GroupSupervisor implements GroupHost {
         suspension.begin(String.valueOf(cause.getMessage()), step, node.now());
         formation.stop();
         boolean large = hasLargeState();
+        abandonGroup();
+        if (large) {
+            dropState();
+        }
+    }
+
+    private void abandonGroup() {
         ReplicatedGroup interrupted = node.group();
         node.setGroup(null);
         if (interrupted != null) {
@@ -385,9 +407,35 @@ final class GroupSupervisor implements GroupHost {
             }
             node.reconnect();
         }
-        if (large) {
-            dropState();
+    }
+
+    /** Closes the group of a learner whose memory is too small for the state, and reopens it once that has shrunk [M12]. */
+    void checkMemory(long now) {
+        ReplicatedGroup group = node.group();
+        if (!isMember() || suspension.isActive()) {
+            return;
         }
+        if (group != null) {
+            memoryGate.shortfall(group, node.self()).ifPresent(shortfall -> stopForMemory(shortfall, now));
+        } else if (memoryGate.mayOpen(now)) {
+            suspension.beginWithoutPause("loading its state", this::reopen, now);
+        }
+    }
+
+    private void stopForMemory(String shortfall, long now) {
+        memoryGate.close(shortfall, now);
+        String reason = Objects.requireNonNull(memoryGate.reason());
+        LOG.warn("state=too_small node={} reason=\"{}\"", config.nodeId(), reason);
+        node.published.distrust(Distrust.TOO_SMALL, reason);
+        formation.stop();
+        abandonGroup();
+        dropState();
+        publishStatus(now);
+    }
+
+    private void openMemoryGate() {
+        memoryGate.open();
+        node.published.trust(Distrust.TOO_SMALL);
     }
 
     private void reopen() {
@@ -476,6 +524,8 @@ final class GroupSupervisor implements GroupHost {
     }
 
     private void forgetCluster() {
+        openMemoryGate();
+        memoryGate.stateReplaced();
         node.identity.opened(storage().identity());
         node.published.reset();
         node.status.stateReplaced();
@@ -487,6 +537,11 @@ final class GroupSupervisor implements GroupHost {
     public void send(NodeId to, Message message) {
         node.status.observe(config.nodeId(), message, clock);
         node.send(to, message);
+    }
+
+    @Override
+    public @Nullable Member connected(NodeId peer) {
+        return node.connections.member(peer);
     }
 
     @Override
@@ -532,6 +587,7 @@ final class GroupSupervisor implements GroupHost {
         node.setGroup(null);
         try {
             group.install(snapshot);
+            memoryGate.stateReplaced();
         } catch (UnfinishedException e) { // the old state is intact, and the leader will resend the snapshot
             LOG.warn("state=snapshot_failed node={} reason=\"{}\"", config.nodeId(), e.getMessage());
         }

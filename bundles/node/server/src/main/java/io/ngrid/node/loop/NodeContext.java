@@ -53,6 +53,7 @@ final class NodeContext implements ProxyLink.Host {
     final Lane loop;
     final Connections connections = new Connections();
     final PeerTracker peers = new PeerTracker();
+    final LearnerNotices learners = new LearnerNotices(this);
     final NodeMeters meters = new NodeMeters();
     final IntegrityState integrity = new IntegrityState();
     final ConfiguredPeers configuredPeers;
@@ -99,7 +100,7 @@ final class NodeContext implements ProxyLink.Host {
                 config.upgradeSettle().toNanos(),
                 connections,
                 now());
-        membership = new MembershipController(config, configuredPeers, connections, peers, now());
+        membership = new MembershipController(config, configuredPeers, connections, peers, learners::reports, now());
     }
 
     /** Opens the storage, and creates the client proxy, whose session depends on the storage's start counter. */

@@ -196,7 +196,9 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     public boolean retire() {
         return loop.execute(() -> {
             node.transfers.beginShutdown(node.group(), node.now());
-            if (!storageOpened) {
+            if (storageOpened) {
+                node.learners.close();
+            } else {
                 drained.countDown();
             }
         });
@@ -236,7 +238,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
                 node.proxy().retire(now);
                 next = turn(now);
             }
-            if (retired && node.proxy().pendingCount() == 0) {
+            if (retired && node.proxy().pendingCount() == 0 && node.learners.arePeersInformed()) {
                 drained.countDown();
             }
             return Math.min(next, supervisor.suspension.tick(loop, now));
@@ -249,6 +251,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         if (node.storage() == null) {
             return Long.MAX_VALUE;
         }
+        supervisor.checkMemory(now);
         ProxyLink link = node.link();
         ClientProxy proxy = link.proxy();
         LocalIdentity identity = node.identity.get();

@@ -10,9 +10,11 @@ import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.replication.FormationEvent;
@@ -119,6 +121,7 @@ final class PeerDispatcher implements TransportListener {
         node.upgrades.connected(peer, node.now());
         supervisor.disconnectOlderPeers(node.identity.get().level()); // the level may have risen during the handshake
         node.membership.onConnectionChange(peer.member(), node.now());
+        node.learners.connected(peer, supervisor.memoryGate.isClosed());
         supervisor.lifecycle.connected();
         supervisor.restore.connected(peer);
         supervisor.formation.handle(new FormationEvent.Connected(peer));
@@ -130,6 +133,7 @@ final class PeerDispatcher implements TransportListener {
     private void onDisconnected(Member peer) {
         node.connections.disconnected(peer);
         node.peers.disconnected(peer);
+        node.learners.disconnected(peer);
         node.meters.disconnected(peer.node());
         node.status.disconnected(peer.node(), node.now());
         node.membership.onConnectionChange(peer, node.now());
@@ -147,6 +151,9 @@ final class PeerDispatcher implements TransportListener {
             }
             return;
         }
+        if (message instanceof LearnerNotice notice && node.connections.isConnected(from)) {
+            node.learners.received(from, notice);
+        }
         boolean isResponse = message instanceof ClientResponse;
         if (!node.connections.isConnected(from) || (supervisor.lifecycle.isRemoved() && !isResponse)) {
             return;
@@ -155,6 +162,8 @@ final class PeerDispatcher implements TransportListener {
         if (message instanceof Heartbeat heartbeat) {
             node.peers.onHeartbeat(from, heartbeat, now);
             node.membership.onHeartbeat(from, heartbeat);
+            supervisor.memoryGate.onHeartbeat(from, heartbeat, now);
+            supervisor.checkMemory(now); // before the entries that follow it
         } else if (message instanceof ReplicationAck ack) {
             node.meters.acknowledged(from.node(), ack, now);
         }
@@ -175,6 +184,10 @@ final class PeerDispatcher implements TransportListener {
         } else if (message instanceof ClientResponse response) {
             decoder.decode(from, response.body(), ClientCodec::decodeResponses, now)
                     .ifPresent(responses -> responses.forEach(link::handleResponse));
+        } else if (message instanceof ReplicationRequest request
+                && node.group() != null
+                && supervisor.memoryGate.declines(request, node.group())) {
+            node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);
         } else if (node.group() != null) {
             node.group().received(from, message, now);
         }

@@ -33,6 +33,8 @@ final class PublishedState {
         DIVERGED,
         /** No majority agrees on a state [R6]. */
         DIVIDED,
+        /** The node is a learner whose memory is too small for the state [M12]. */
+        TOO_SMALL,
         /** The state was dropped, so that it can be loaded again [D5]. */
         RELEASED
     }

@@ -179,7 +179,7 @@ public final class NodeSettings {
                             .within("64K to 1T")
                             .described("The [memory budget](../operate/sizing.md#queues) for the dead"
                                     + " letters, the delayed, blocked and in-flight elements, and the deduplication"
-                                    + " keys of all queues. The lowest value of the connected nodes applies. Empty:"
+                                    + " keys of all queues. The lowest value of the connected voters applies. Empty:"
                                     + " about half of the heap."),
                     STORAGE_CHECK_INTERVAL
                             .configKey()

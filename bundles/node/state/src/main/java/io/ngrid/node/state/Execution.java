@@ -152,6 +152,7 @@ final class Execution implements Action.Executor {
     /** Applies a new cluster configuration. */
     void configure(@Nullable Configuration before, Configuration latest) {
         used |= latest.voters().size() > 1 || before != null && !before.voters().equals(latest.voters());
+        used |= latest.level() >= FeatureLevel.CONFIRMED_CLUSTERS && latest.equals(before); // [M2]
         if (level < ReplayLevels.DELIVERIES && latest.level() >= ReplayLevels.DELIVERIES) {
             queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
             maps = maps.mapValues(map -> map.withoutHistory(index));

@@ -414,7 +414,7 @@ public record GridState(
 
     /**
      * Whether the cluster can be discarded without loss: its log has never held an element, a map entry or a second
-     * member [M1].
+     * voter, and it has admitted no learner [M1].
      */
     public boolean isProvisional() {
         return !used;

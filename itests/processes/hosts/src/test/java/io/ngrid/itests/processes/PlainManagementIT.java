@@ -525,10 +525,6 @@ class PlainManagementIT {
 
         karaf.stop();
         await().untilAsserted(() -> assertThat(cluster(application).getFindingData())
-                .extracting(FindingInfo::code, FindingInfo::name)
-                .contains(tuple("node-unreachable", "console")));
-        node(application).remove("console");
-        await().untilAsserted(() -> assertThat(cluster(application).getFindingData())
                 .extracting(FindingInfo::name)
                 .doesNotContain("console"));
     }

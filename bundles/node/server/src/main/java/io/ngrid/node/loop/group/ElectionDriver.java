@@ -3,6 +3,7 @@ package io.ngrid.node.loop.group;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.StorageHistory;
@@ -14,6 +15,7 @@ import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.StateSize;
 import io.ngrid.spi.replication.ReplicationEvent;
 import io.ngrid.spi.storage.ChangeLog;
 import java.util.List;
@@ -117,7 +119,8 @@ final class ElectionDriver {
                 false,
                 last.state(),
                 false,
-                0);
+                0,
+                null);
     }
 
     /** Stops voting and leading permanently [D1]. If this throws, the next call completes the remaining steps. */
@@ -215,13 +218,25 @@ final class ElectionDriver {
                             to,
                             heartbeat.with(
                                     rejectsWrites,
-                                    reportsMemory ? context.memory().limit() : 0));
+                                    reportsMemory ? context.memory().limit() : 0,
+                                    sizeFor(to)));
             return;
         }
         if (message instanceof ElectionResponse) {
             time.sendReport(to, state.now); // first, so that the candidate has it when it wins [T3]
         }
         context.host().send(to, message);
+    }
+
+    /** [M12] A restored cluster serves only once its peers vote, so nothing could be removed to make room on them. */
+    private @Nullable StateSize sizeFor(NodeId peer) {
+        if (state.role == null || context.host().awaitsVoters()) {
+            return null;
+        }
+        Member member = context.host().connected(peer);
+        return member == null || replication.configuration().isVoter(member)
+                ? null
+                : context.memory().size(context.applier().state());
     }
 
     private void changeLeader(long epoch, @Nullable NodeId leader) {

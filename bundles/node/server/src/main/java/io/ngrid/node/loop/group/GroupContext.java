@@ -2,6 +2,7 @@ package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NGridConfig;
 import io.ngrid.node.loop.apply.ApplyScheduler;
+import io.ngrid.node.loop.apply.Checkpointer;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.leader.ElementReader;
@@ -31,4 +32,5 @@ record GroupContext(
         ElementReader reader,
         Repairer repairer,
         MemoryBudget memory,
+        Checkpointer checkpointer,
         LeaderRequests.Out clients) {}

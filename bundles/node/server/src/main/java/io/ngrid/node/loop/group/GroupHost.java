@@ -6,14 +6,20 @@ import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Callbacks from a {@link ReplicatedGroup} to its node. They run on the event loop unless stated otherwise. */
 public interface GroupHost extends FollowerResponder.LocalCalls {
     void send(NodeId to, Message message);
+
+    /** The member that is connected under this node ID, or null. */
+    @Nullable
+    Member connected(NodeId peer);
 
     /** Where the group reports damage and repairs. */
     IntegrityState integrity();

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The state that exists only while this node leads, for one epoch: client requests, and snapshot transfers to
@@ -31,6 +32,8 @@ final class LeaderRole implements LeaderRequests.Log {
     private final ReplicationDriver replication;
     private final Timekeeper time;
     private final Set<Member> impairedDisks = new HashSet<>();
+    private final Set<Member> awaitingCheckpoint = new HashSet<>();
+    private boolean closed;
 
     /** Must be created before the replication core learns of the epoch, so that the next entry is the no-op [R2]. */
     LeaderRole(
@@ -86,6 +89,21 @@ final class LeaderRole implements LeaderRequests.Log {
         }
     }
 
+    /** [M12] The last checkpoint may be of a larger state, so this waits for one that covers the index. */
+    void sendCurrentSnapshot(Member learner, long index) {
+        if (!awaitingCheckpoint.add(learner)) {
+            return;
+        }
+        CompletableFuture<Void> saved = new CompletableFuture<>();
+        var _ = saved.whenComplete((_, failure) -> context.lanes().loop().execute(() -> {
+            awaitingCheckpoint.remove(learner);
+            if (failure == null && !closed) { // otherwise the learner asks again
+                replication.handle(new ReplicationEvent.SnapshotRequested(learner));
+            }
+        }));
+        context.checkpointer().request(index, saved);
+    }
+
     void tick(long now) {
         requests.tick(now);
         snapshots.tick(now);
@@ -96,6 +114,7 @@ final class LeaderRole implements LeaderRequests.Log {
     }
 
     void close() {
+        closed = true;
         requests.end();
         snapshots.stop();
     }

@@ -1,17 +1,21 @@
 package io.ngrid.node.loop.group;
 
-import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.Units;
+import io.ngrid.spi.message.StateSize;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines the memory budget of queues, which is the lowest limit of this node and its connected peers, and reports when this node's heap
+ * Determines the memory budget of queues, which is the lowest limit of the connected voters, and reports when this node's heap
  * or limit is too small [Q33]. Event loop only.
  */
 public final class MemoryBudget {
@@ -21,10 +25,10 @@ public final class MemoryBudget {
     /** Kept for the node's buffers and the container, whatever the size of the heap. */
     private static final long FIXED_BYTES = 64L << 20;
 
-    private final NodeId self;
-    private final long heapBytes;
-    private final @Nullable Long configured;
+    private final Member self;
+    private final Options options;
     private final Map<Member, Long> peers = new HashMap<>();
+    private List<Member> voters;
     private long limit;
     private QueueBudget budget = QueueBudget.UNLIMITED;
     private String problem = "";
@@ -34,21 +38,63 @@ public final class MemoryBudget {
      * What determines this node's limit.
      *
      * @param configured the value of {@code queues.memory.max}, or null to derive the limit from the heap
+     * @param mapsMax the value of {@code maps.memory.max}
      */
-    public record Options(long heapBytes, @Nullable Long configured) {}
+    public record Options(long heapBytes, @Nullable Long configured, long mapsMax) {
+        /** This node's limit for queues, beside maps of this size. */
+        long limit(long mapsBytes) {
+            return configured == null ? defaultLimit(heapBytes, mapsBytes) : configured;
+        }
 
-    MemoryBudget(NodeId self, Options options, GridState state, long now) {
+        /**
+         * Why a learner with these limits must not hold a state, and the remedy [M12].
+         *
+         * @param percent how much of its limits the state may take
+         */
+        public Optional<String> shortfall(StateSize size, int percent) {
+            long mapsLimit = Math.max(planned(heapBytes), Math.min(heapBytes / 4 * 3, mapsMax + mapsMax / 4));
+            if (size.mapsBytes() > mapsLimit / 100 * percent) {
+                return Optional.of("its heap leaves " + Units.bytes(mapsLimit) + " for maps, but they take "
+                        + Units.bytes(size.mapsBytes()) + ". Restart it with a larger heap (-Xmx), or remove data");
+            }
+            return queuesShortfall(limit(size.mapsBytes()), size, percent);
+        }
+    }
+
+    MemoryBudget(Member self, Options options, List<Member> voters, GridState state, long now) {
         this.self = self;
-        this.heapBytes = options.heapBytes;
-        this.configured = options.configured;
+        this.voters = voters;
+        this.options = options;
         this.nextNanos = now;
         tick(state, now);
     }
 
-    /** The rest of the heap is for element bodies, the state of a checkpoint in progress, garbage and the application. */
+    /** For maps and queues together. The rest is for element bodies, the state of a checkpoint in progress, garbage and the application. */
+    private static long planned(long heapBytes) {
+        return Math.max(heapBytes / 4, (heapBytes - FIXED_BYTES) / 5 * 3);
+    }
+
     static long defaultLimit(long heapBytes, long mapsBytes) {
-        long both = Math.max(heapBytes / 4, (heapBytes - FIXED_BYTES) / 5 * 3);
+        long both = planned(heapBytes);
         return Math.max(both / 4, both - mapsBytes);
+    }
+
+    /**
+     * Why a learner's limit is too low for the queues, and the remedy [M12]. Queues can exceed their budget, and heaps of the same nominal size
+     * differ slightly, so a limit near the budget always suffices.
+     *
+     * @param percent how much of the limit the queues may take
+     */
+    public static Optional<String> queuesShortfall(long limit, StateSize size, int percent) {
+        return size.queuesBytes() > limit / 100 * percent && limit < size.budgetBytes() / 8 * 7
+                ? Optional.of("its limit for queues is " + Units.bytes(limit) + ", but they take "
+                        + Units.bytes(size.queuesBytes())
+                        + ". Restart it with a larger heap (-Xmx) or queues.memory.max, or remove data")
+                : Optional.empty();
+    }
+
+    public StateSize size(GridState state) {
+        return new StateSize(state.queuesMemory().bytes(), state.mapsMemory(), budget.bytes());
     }
 
     /** This node's limit, which it reports to its peers. */
@@ -59,7 +105,7 @@ public final class MemoryBudget {
     /** Whether the heap may not hold two copies of a state. */
     public boolean isLarge(GridState state) {
         long queues = state.queuesMemory().bytes();
-        return queues > limit / 3 || queues + state.mapsMemory() > heapBytes / 3;
+        return queues > limit / 3 || queues + state.mapsMemory() > options.heapBytes / 3;
     }
 
     public QueueBudget budget() {
@@ -78,6 +124,12 @@ public final class MemoryBudget {
         }
     }
 
+    /** @param all the voters, which are those of both sets in a joint configuration */
+    void configured(List<Member> all) {
+        voters = all;
+        update();
+    }
+
     void disconnected(Member peer) {
         peers.remove(peer);
         update();
@@ -89,21 +141,23 @@ public final class MemoryBudget {
         }
         nextNanos = now + INTERVAL_NANOS;
         long maps = state.mapsMemory();
-        limit = configured == null ? defaultLimit(heapBytes, maps) : configured;
+        limit = options.limit(maps);
         update();
         String found = findProblem(state.queuesMemory().bytes(), maps);
         if (problem.isEmpty() && !found.isEmpty()) {
             LOG.warn(
                     "node={} state=memory_too_small reason=\"{}\"; check -Xmx and queues.memory.max, or remove data",
-                    self,
+                    self.node(),
                     found);
         } else if (!problem.isEmpty() && found.isEmpty()) {
-            LOG.info("node={} state=memory_sufficient", self);
+            LOG.info("node={} state=memory_sufficient", self.node());
         }
         problem = found;
     }
 
     private String findProblem(long stored, long maps) {
+        long heapBytes = options.heapBytes;
+        Long configured = options.configured;
         long room = configured == null ? limit : Math.max(0, heapBytes / 4 * 3 - maps);
         long needed = configured == null ? stored : Math.max(stored, configured);
         if (needed > room) {
@@ -115,22 +169,28 @@ public final class MemoryBudget {
             return "queues.memory.max is " + limit + " bytes, but queues take " + stored;
         }
         // Heaps of the same nominal size differ slightly, and a somewhat smaller node can be intended.
-        long others = peers.values().stream().mapToLong(Long::longValue).min().orElse(0);
-        return limit < others / 2
+        long others = voters.stream()
+                .filter(peers::containsKey)
+                .mapToLong(peers::get)
+                .min()
+                .orElse(0);
+        return voters.contains(self) && limit < others / 2
                 ? "its limit lowers the budget of all queues from " + others + " to " + limit + " bytes"
                 : "";
     }
 
     private void update() {
-        NodeId node = self;
-        long lowest = limit;
-        for (Map.Entry<Member, Long> peer : peers.entrySet()) {
-            if (peer.getValue() < lowest
-                    || (peer.getValue() == lowest && peer.getKey().node().compareTo(node) < 0)) {
-                node = peer.getKey().node();
-                lowest = peer.getValue();
-            }
-        }
-        budget = new QueueBudget(Math.min(lowest, QueueBudget.UNLIMITED.bytes()), node.value());
+        // A learner that hears no voter cannot write, and only shows its own limit.
+        Member lowest = voters.stream()
+                .filter(voter -> voter.equals(self) || peers.containsKey(voter))
+                .min(Comparator.comparingLong(this::limitOf).thenComparing(Member::node))
+                .orElse(self);
+        budget = new QueueBudget(
+                Math.min(limitOf(lowest), QueueBudget.UNLIMITED.bytes()),
+                lowest.node().value());
+    }
+
+    private long limitOf(Member member) {
+        return peers.getOrDefault(member, limit);
     }
 }

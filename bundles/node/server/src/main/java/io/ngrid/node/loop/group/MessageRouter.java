@@ -8,6 +8,7 @@ import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
@@ -100,6 +101,8 @@ final class MessageRouter {
             context.repairer().received(from, request);
         } else if (message instanceof BodyResponse response) {
             context.repairer().received(from, response);
+        } else if (message instanceof LearnerNotice notice) {
+            onLearnerNotice(from, notice.kind());
         } else if (message instanceof ClockReport report) {
             time.received(from, report, state.now);
         } else {
@@ -110,6 +113,18 @@ final class MessageRouter {
             if (message instanceof Heartbeat heartbeat) {
                 context.votes().whenDurable(() -> onHeartbeat(from, heartbeat));
             }
+        }
+    }
+
+    /** [M12] A learner that is too small counts as disconnected, so that no log is retained for it. It reconnects when it resumes. */
+    private void onLearnerNotice(Member from, LearnerNotice.Kind kind) {
+        if (kind == LearnerNotice.Kind.TOO_SMALL) {
+            replication.handle(new ReplicationEvent.Disconnected(from));
+            if (state.role != null) {
+                state.role.snapshots.cancel(from);
+            }
+        } else if (kind == LearnerNotice.Kind.NEEDS_SNAPSHOT && state.role != null) {
+            state.role.sendCurrentSnapshot(from, state.commitIndex);
         }
     }
 

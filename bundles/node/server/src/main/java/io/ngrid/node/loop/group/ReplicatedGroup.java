@@ -125,7 +125,7 @@ public final class ReplicatedGroup {
         retention = new RetentionCap(store, now);
         fsyncs = new FsyncMonitor(self.node(), timeoutNanos);
         storage = new StorageMonitor(space, fsyncs, reader, checkpointer);
-        memory = new MemoryBudget(self.node(), memoryOptions, initial, now);
+        memory = new MemoryBudget(self, memoryOptions, configuration.allVoters(), initial, now);
         votes = new VoteWriter(store.votes(), lanes, timeoutNanos, this::votePersisted);
         agreement = new StateAgreement(
                 self, configuration, new StateHash(initial.appliedIndex(), initial.hash()), timeoutNanos, now);
@@ -150,8 +150,22 @@ public final class ReplicatedGroup {
                     self, store, peers, check, config.heartbeat().toNanos(), host::handleFailure);
             rollbacks = new RollbackDetector(self, store, config.durability(), random, host, lanes.checkpoint(), now);
             context = new GroupContext(
-                    self, config, limits, store, lanes, host, votes, rollbacks, agreement, applier, fsyncs, reader,
-                    repairer, memory, clients);
+                    self,
+                    config,
+                    limits,
+                    store,
+                    lanes,
+                    host,
+                    votes,
+                    rollbacks,
+                    agreement,
+                    applier,
+                    fsyncs,
+                    reader,
+                    repairer,
+                    memory,
+                    checkpointer,
+                    clients);
             time = new Timekeeper(context, state, replicationCore, timeOptions);
             host.configured(configuration);
         } catch (RuntimeException e) {
@@ -571,6 +585,11 @@ public final class ReplicatedGroup {
 
     public StateAgreement agreement() {
         return agreement;
+    }
+
+    /** See {@link GroupHost#awaitsVoters}. */
+    public boolean awaitsVoters() {
+        return host.awaitsVoters();
     }
 
     public MemoryBudget memory() {

@@ -171,6 +171,7 @@ final class ReplicationDriver {
         } else if (effect instanceof ReplicationEffect.Configured configured) {
             removed = configured.configuration().finallyRemoved();
             context.host().configured(configured.configuration());
+            context.memory().configured(configured.configuration().allVoters());
             context.agreement().configured(configured.configuration(), state.now);
             election.accept(new ElectionEvent.Configured(configured.configuration()));
         }

@@ -4,6 +4,7 @@ import io.ngrid.api.Membership;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Replace;
+import io.ngrid.node.loop.group.MemoryBudget;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
@@ -13,6 +14,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.VoterSet;
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.replication.ReplicationView;
 import io.ngrid.spi.transport.Refusal;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,7 @@ public final class MembershipController {
     private final InitialVoters initial;
     private final Connections connections;
     private final PeerTracker seen;
+    private final BiPredicate<Member, LearnerNotice.Kind> reports;
     private final long startedNanos;
 
     /** When each member last connected or disconnected. */
@@ -70,8 +74,15 @@ public final class MembershipController {
 
     private long checkedNanos;
 
+    /** @param reports whether this is the latest notice of a connected learner */
     public MembershipController(
-            NGridConfig config, ConfiguredPeers peers, Connections connections, PeerTracker seen, long nowNanos) {
+            NGridConfig config,
+            ConfiguredPeers peers,
+            Connections connections,
+            PeerTracker seen,
+            BiPredicate<Member, LearnerNotice.Kind> reports,
+            long nowNanos) {
+        this.reports = reports;
         this.seen = seen;
         this.connections = connections;
         this.initial = new InitialVoters(config, peers);
@@ -114,6 +125,12 @@ public final class MembershipController {
                 .filter(member -> !current.isVoter(member) && !current.removed().contains(member))
                 .sorted(Comparator.comparing(Member::node))
                 .toList();
+        if (group.state().isProvisional()
+                && current.level() >= FeatureLevel.CONFIRMED_CLUSTERS
+                && learners.stream().anyMatch(learner -> reports.test(learner, LearnerNotice.Kind.JOINING))) {
+            group.proposeConfiguration(current); // [M2] a cluster with a learner must never be dropped
+            return;
+        }
         for (Member learner : learners) {
             Member lost = current.voter(learner.node());
             boolean shouldPromote = lost != null
@@ -182,7 +199,26 @@ public final class MembershipController {
     }
 
     /** The reason why a learner cannot be promoted yet, if any. */
-    private static Optional<String> promotionObstacle(ReplicatedGroup group, Member learner) {
+    private Optional<String> promotionObstacle(ReplicatedGroup group, Member learner) {
+        return memoryObstacle(group, learner)
+                .map(shortfall -> learner.node() + " has too little memory to vote: " + shortfall)
+                .or(() -> replicationObstacle(group, learner));
+    }
+
+    /** [M12] As a voter, it would lower the budget below the memory that queues take. */
+    private Optional<String> memoryObstacle(ReplicatedGroup group, Member learner) {
+        if (reports.test(learner, LearnerNotice.Kind.TOO_SMALL)) {
+            return Optional.of("the data exceeds its limits, which ngrid:findings shows. Restart it with a larger heap"
+                    + " (-Xmx) or queues.memory.max, or remove data");
+        }
+        Heartbeat heartbeat = seen.lastHeartbeat(learner.node());
+        return heartbeat == null || heartbeat.queuesMemoryMax() == 0 || group.awaitsVoters()
+                ? Optional.empty()
+                : MemoryBudget.queuesShortfall(
+                        heartbeat.queuesMemoryMax(), group.memory().size(group.state()), 100);
+    }
+
+    private static Optional<String> replicationObstacle(ReplicatedGroup group, Member learner) {
         for (ReplicationView.Progress progress : group.progress()) {
             if (progress.member().equals(learner) && progress.connected()) {
                 long matchIndex = Math.max(progress.matchIndex(), group.log().firstIndex() - 1);

@@ -264,6 +264,14 @@ public final class SnapshotSender {
         }
     }
 
+    /** The follower has no use for this snapshot, now or later. */
+    public void cancel(Member to) {
+        Transfer transfer = transferTo(to);
+        if (transfer != null) {
+            drop(transfer);
+        }
+    }
+
     /** The follower can be replicated from the log again. */
     public void done(Member to) {
         Transfer transfer = transferTo(to);

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The group of node-2 in a three-node cluster, with real cores and storage. The test acts as the other nodes and runs
@@ -105,6 +106,11 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
     }
 
     @Override
+    public @Nullable Member connected(NodeId peer) {
+        return group.configuration().voter(peer);
+    }
+
+    @Override
     public void handleFailure(Throwable e) {
         failures.add(e);
         group.degrade(now); // as the engine does
@@ -144,7 +150,8 @@ final class GroupFixture implements GroupHost, LeaderRequests.Out {
                 false,
                 StateHash.NONE,
                 false,
-                0);
+                0,
+                null);
         group.received(voter, heartbeat, now);
     }
 

@@ -16,6 +16,7 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.StateSize;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -32,7 +33,8 @@ class MemoryBudgetTest {
     private static final Member PEER = LeaderScript.member(1);
 
     private static MemoryBudget budget(long heapBytes, @Nullable Long configured) {
-        return new MemoryBudget(SELF.node(), new MemoryBudget.Options(heapBytes, configured), GridState.EMPTY, 0);
+        return new MemoryBudget(
+                SELF, new MemoryBudget.Options(heapBytes, configured, MIB), List.of(PEER, SELF), GridState.EMPTY, 0);
     }
 
     /** The manual lists these values. */
@@ -74,6 +76,41 @@ class MemoryBudgetTest {
         assertThat(memory.limit()).as("a node never repeats a peer's limit").isEqualTo(100 * MIB);
         memory.disconnected(PEER);
         assertThat(memory.budget()).isEqualTo(new QueueBudget(100 * MIB, "node-3"));
+    }
+
+    @Test
+    void onlyVotersSetTheBudget() {
+        MemoryBudget memory = budget(512 * MIB, 100 * MIB);
+        memory.reported(PEER, 10 * MIB);
+        memory.configured(List.of(SELF));
+        assertThat(memory.budget()).isEqualTo(new QueueBudget(100 * MIB, "node-3"));
+
+        memory.reported(PEER, 300 * MIB);
+        memory.configured(List.of(PEER));
+        memory.tick(GridState.EMPTY, SECOND);
+        assertThat(memory.budget()).isEqualTo(new QueueBudget(300 * MIB, "node-1"));
+        assertThat(memory.problem()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "queues within the limit, 64, 20, 15, 0, 200, false",
+        "queues above the limit, 64, 20, 17, 0, 200, true",
+        "queues and maps above the limit together, 64, 20, 9, 9, 200, true",
+        "maps above the limit, 64, 10, 0, 17, 1, true",
+        "maps above its own setting in a large heap, 2048, 128, 0, 768, 200, false",
+        "maps that its setting allows for, 512, 300, 0, 330, 67, false",
+        "the heap of the voters with queues above the budget, 512, 128, 360, 0, 268, false",
+        "the same nominal heap under another collector, 495, 128, 360, 0, 268, false"
+    })
+    void learnerIsTooSmallByItsOwnLimits(
+            String scenario, long heap, long mapsMax, long queues, long maps, long budget, boolean tooSmall) {
+        StateSize size = new StateSize(queues * MIB, maps * MIB, budget * MIB);
+        assertThat(new MemoryBudget.Options(heap * MIB, null, mapsMax * MIB)
+                        .shortfall(size, 100)
+                        .isPresent())
+                .as(scenario)
+                .isEqualTo(tooSmall);
     }
 
     @Test

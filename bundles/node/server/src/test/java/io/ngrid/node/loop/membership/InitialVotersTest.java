@@ -55,6 +55,7 @@ class InitialVotersTest {
                 false,
                 StateHash.NONE,
                 false,
-                0);
+                0,
+                null);
     }
 }

@@ -56,7 +56,8 @@ class QuorumLossAnalyzerTest {
                         false,
                         StateHash.NONE,
                         false,
-                        0),
+                        0,
+                        null),
                 0);
     }
 

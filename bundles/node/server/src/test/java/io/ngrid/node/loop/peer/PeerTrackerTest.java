@@ -60,7 +60,8 @@ class PeerTrackerTest {
                         false,
                         StateHash.NONE,
                         false,
-                        0),
+                        0,
+                        null),
                 0);
         return two(BOTH).disk();
     }
