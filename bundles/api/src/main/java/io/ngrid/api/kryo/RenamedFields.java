@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /** Decides what a stored name means if no field of the class is written under it. */
 final class RenamedFields {
-    /** Each can be assigned to those after it. */
-    private static final List<Class<?>> WIDENING =
+    /** A renamed field can also have changed between these types. */
+    private static final List<Class<?>> NUMBERS =
             List.of(Byte.class, Short.class, Integer.class, Long.class, Float.class, Double.class);
 
     private final Class<?> type;
@@ -68,8 +68,7 @@ final class RenamedFields {
         if (value == Object[].class) { // the class under which most arrays are stored
             return field.isAssignableFrom(value) || value.isAssignableFrom(field);
         }
-        int rank = WIDENING.indexOf(boxed(value));
-        return boxed(field).isAssignableFrom(boxed(value)) || (rank >= 0 && rank < WIDENING.indexOf(boxed(field)));
+        return boxed(field).isAssignableFrom(boxed(value)) || NUMBERS.containsAll(List.of(boxed(field), boxed(value)));
     }
 
     private static Class<?> boxed(Class<?> type) {

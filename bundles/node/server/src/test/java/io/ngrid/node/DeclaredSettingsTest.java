@@ -39,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The declarations of programs on a real node [Q57]. {@code DeclarationsTest} has the table of cases. */
 class DeclaredSettingsTest {
@@ -193,8 +195,8 @@ class DeclaredSettingsTest {
 
         assertThat(orders.size()).isEqualTo(3);
         String reason = "queue orders has 3 elements, more than capacity = 2";
-        await().untilAsserted(() ->
-                assertThat(differences()).containsExactly("the program is refused and will be retried: " + reason));
+        await().untilAsserted(() -> assertThat(differences())
+                .containsExactly("the program has a refused edit, which will be retried: " + reason));
         assertThat(orders.poll()).isEqualTo("1");
         await().untilAsserted(() -> assertThat(events("queue-set"))
                 .containsExactly(
@@ -271,8 +273,10 @@ class DeclaredSettingsTest {
                 .isInstanceOf(ConfigurationException.class);
         var _ = ((BundleAware) node()).declare(edited, List.of("filter"), "file", "a.cfg");
 
-        await().untilAsserted(() ->
-                assertThat(differences()).singleElement().asString().contains("a.cfg is refused", "invalid filter"));
+        await().untilAsserted(() -> assertThat(differences())
+                .singleElement()
+                .asString()
+                .contains("a.cfg has a refused edit", "invalid filter"));
         assertThat(stored("news.some").deliveries().filter()).isEqualTo(EU);
     }
 
@@ -397,5 +401,32 @@ class DeclaredSettingsTest {
                 assertThat(differences()).singleElement().asString().contains("no memory left for order = fair"));
         orders.clear();
         await().untilAsserted(() -> assertThat(stored("orders")).isEqualTo(fair));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstCallOfARestartedNodeKnowsWhetherALearnerStillDeclaresTheLimit(boolean learnerRuns) {
+        cluster.stop(1);
+        cluster.start(1, config -> config.insecure(true));
+        node().queue(expiring(HOUR), TEXT).add("1");
+        NGridNode pod = NGridNodes.start(Timeouts.config()
+                .nodeId("pod")
+                .port(0)
+                .peers(cluster.addresses(1))
+                .dataDirectory(directory.resolve("pod"))
+                .build());
+        try (pod) {
+            pod.queue(expiring(HOUR), TEXT).add("2");
+            if (!learnerRuns) {
+                pod.close();
+            }
+            cluster.stop(1);
+            cluster.start(1, config -> config.insecure(true));
+
+            node().queue(ORDERS, TEXT).add("3");
+
+            assertThat(stored("orders")).isEqualTo(learnerRuns ? expiring(HOUR) : ORDERS);
+        }
+        await().untilAsserted(() -> assertThat(stored("orders")).isEqualTo(ORDERS));
     }
 }

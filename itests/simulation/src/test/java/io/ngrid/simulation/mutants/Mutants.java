@@ -628,7 +628,7 @@ public final class Mutants {
                     "307",
                     "a TTL is reset while another instance declares it",
                     STATE + "DeclarationRules.java",
-                    "otherSource(key, inEffect, this::isRunning)",
+                    "otherSource(key, inEffect, this::mayBeRunning)",
                     "null"),
             Mutant.of(
                     "110",

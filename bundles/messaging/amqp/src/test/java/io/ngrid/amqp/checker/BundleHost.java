@@ -6,6 +6,7 @@ import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnectionFactory;
 import java.lang.reflect.Method;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,13 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceFactory;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.wiring.BundleCapability;
 import org.osgi.framework.wiring.BundleRevision;
 import org.osgi.framework.wiring.BundleWiring;
-import org.osgi.service.cm.ManagedService;
+import org.osgi.service.cm.ConfigurationAdmin;
 
 /**
  * Runs the component of a JMS bundle without a container, and gets its service as an application's bundle does. Each factory is also
@@ -43,12 +43,14 @@ public final class BundleHost {
     private BundleHost(ClassLoader loader, URI login, Map<String, String> file) {
         try {
             component = loader.loadClass("io.ngrid.jms.JmsComponent")
-                    .getConstructor(BundleContext.class)
-                    .newInstance(context());
+                    .getConstructor(BundleContext.class, ConfigurationAdmin.class)
+                    .newInstance(context(), stub(ConfigurationAdmin.class, Map.of()));
             Function<Set<String>, URI> logins = roles -> login;
             method("activate").invoke(component);
             method("bindLogins", Function.class).invoke(component, logins);
-            ((ManagedService) component).updated(FrameworkUtil.asDictionary(file));
+            Map<String, String> properties = new HashMap<>(file);
+            properties.put("service.pid", "io.ngrid.jms");
+            component.getClass().getMethod("update", Map.class).invoke(component, Map.of("io.ngrid.jms", properties));
         } catch (Exception e) {
             throw new IllegalStateException("The JMS bundle has not started", e);
         }

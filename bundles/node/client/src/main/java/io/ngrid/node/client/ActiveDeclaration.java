@@ -9,7 +9,6 @@ import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
-import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
@@ -18,10 +17,7 @@ import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +49,7 @@ final class ActiveDeclaration {
     private final String source;
     private final GridClient client;
     private final Audit.Sink audit;
-    private final Supplier<List<String>> connected;
+    private final RunningNodes running;
     private final long timeoutNanos;
 
     // Guarded by this.
@@ -62,7 +58,6 @@ final class ActiveDeclaration {
 
     private volatile @Nullable Response response;
     private volatile @Nullable NodeCondition condition;
-    private volatile boolean isRepeated;
 
     /** Used only by the thread that calls {@link #check}. */
     private int differingChecks;
@@ -74,14 +69,14 @@ final class ActiveDeclaration {
             String source,
             GridClient client,
             Audit.Sink audit,
-            Supplier<List<String>> connected,
+            RunningNodes running,
             long timeoutNanos) {
         this.object = object;
         this.declaration = declaration;
         this.source = source;
         this.client = client;
         this.audit = audit;
-        this.connected = connected;
+        this.running = running;
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -137,7 +132,8 @@ final class ActiveDeclaration {
             response = new Response(cluster, level, 0, "", false); // that level resets no limit
             return CompletableFuture.completedFuture(true);
         }
-        Action action = action(level);
+        List<String> nodes = running.possible();
+        Action action = action(level, nodes);
         try {
             client.selectors().check(action);
         } catch (ConfigurationException e) {
@@ -147,20 +143,38 @@ final class ActiveDeclaration {
         return client.write(action, timeoutNanos)
                 .thenApply(GridClient.WriteResult::result)
                 .exceptionallyCompose(ActiveDeclaration::asRefusal)
-                .thenApply(result -> {
-                    if (result instanceof Result.Declared declared) {
-                        client.selectors().executed(action);
-                        describe(declared);
-                        respond(new Response(
-                                cluster, level, declared.index(), declared.refused(), declared.isPartial()));
-                        return true;
-                    }
-                    if (result instanceof Result.Failed failed
-                            && failed.reason() != Result.Reason.UNKNOWN_NAME) { // otherwise it waits for its object
-                        respond(new Response(cluster, level, 0, failed.message(), true));
-                    }
-                    return false;
-                });
+                .thenCompose(result -> awaitsConnections(executed(action, result), nodes)
+                        .thenCompose(waits -> waits
+                                ? running.whenComplete().thenCompose(_ -> send())
+                                : CompletableFuture.completedFuture(accept(result, cluster, level))));
+    }
+
+    /** Whether an edit waits only for nodes that this one may yet reach. The first call of the handle then waits for the decision. */
+    private CompletableFuture<Boolean> awaitsConnections(Result result, List<String> nodes) {
+        if (!(result instanceof Result.Declared declared)
+                || declared.deferred().isEmpty()
+                || !nodes.contains(Declaration.OTHER_NODES)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return client.stateWatch()
+                .whenApplied(client::state, declared.index(), timeoutNanos)
+                .thenApply(state -> new DryRun(state).execute(action(state.level(), running.known()))
+                                instanceof Result.Declared alone
+                        && !alone.changes().isEmpty())
+                .exceptionally(_ -> false); // a later check repeats the declaration
+    }
+
+    private boolean accept(Result result, @Nullable Object cluster, int level) {
+        if (result instanceof Result.Declared declared) {
+            warnIfDeferred(declared);
+            respond(new Response(cluster, level, declared.index(), declared.refused(), declared.isPartial()));
+            return true;
+        }
+        if (result instanceof Result.Failed failed
+                && failed.reason() != Result.Reason.UNKNOWN_NAME) { // otherwise it waits for its object
+            respond(new Response(cluster, level, 0, failed.message(), true));
+        }
+        return false;
     }
 
     /** The handle must keep working if the leader has no memory for an edit [Q33]. */
@@ -171,24 +185,21 @@ final class ActiveDeclaration {
                 : CompletableFuture.failedFuture(error);
     }
 
-    private Action action(int level) {
-        if (level < FeatureLevel.SAFE_DECLARATIONS) {
-            return object.declaring(declaration);
-        }
-        Set<String> running = new TreeSet<>(connected.get());
-        running.add(client.node().toString());
-        GridState state = client.state();
-        Configuration configuration = state == null ? null : state.configuration();
-        if (configuration != null && !isRepeated) { // a node that has just started may still be connecting to them
-            configuration.allVoters().forEach(voter -> running.add(voter.node().value()));
-        }
-        return object.declaring(declaration.withRunning(List.copyOf(running)));
+    private Action action(int level, List<String> nodes) {
+        return object.declaring(level < FeatureLevel.SAFE_DECLARATIONS ? declaration : declaration.withRunning(nodes));
     }
 
-    private void describe(Result.Declared declared) {
-        if (!declared.changes().isEmpty()) {
-            audit(true, "changed " + declared.changes());
+    private Result executed(Action action, Result result) {
+        if (result instanceof Result.Declared declared) {
+            client.selectors().executed(action);
+            if (!declared.changes().isEmpty()) {
+                audit(true, "changed " + declared.changes());
+            }
         }
+        return result;
+    }
+
+    private void warnIfDeferred(Result.Declared declared) {
         if (!declared.deferred().isEmpty() && client.warnings().isNew(source + object + " deferred")) {
             LOG.warn(
                     "{}",
@@ -199,7 +210,6 @@ final class ActiveDeclaration {
     }
 
     private void respond(Response received) {
-        isRepeated = true;
         response = received;
         if (!received.refusal().isEmpty() && client.warnings().isNew(source + object + declaration)) {
             audit(false, received.refusal());
@@ -232,7 +242,7 @@ final class ActiveDeclaration {
             SettingsDiff differences = object.differences(declaration.keys(), state);
             differs = last.isPartial() || !differences.isEmpty();
             if (!last.refusal().isEmpty()) {
-                report(source + " is refused and will be retried: " + last.refusal());
+                report(source + " has a refused edit, which will be retried: " + last.refusal());
             } else {
                 report(differences.isEmpty() ? null : source + " differs from the cluster's settings: " + differences);
             }
@@ -261,7 +271,7 @@ final class ActiveDeclaration {
 
     /** The local replica shows when a repetition has an effect, so a lasting refusal or difference writes nothing to the log. */
     private boolean canProgress(Response last, GridState state) {
-        return new DryRun(state).execute(action(state.level())) instanceof Result.Declared result
+        return new DryRun(state).execute(action(state.level(), running.possible())) instanceof Result.Declared result
                 && (!result.changes().isEmpty()
                         || (last.isPartial() && !result.isPartial())
                         || last.refusal().isEmpty() != result.refused().isEmpty());

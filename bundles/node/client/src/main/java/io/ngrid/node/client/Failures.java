@@ -55,12 +55,12 @@ public final class Failures {
      * For an operation that was never sent because its queue or map could not be created. Keeps the type of the cause.
      */
     static NGridException notCreated(@Nullable Throwable error) {
-        return notSent("the queue, topic or map could not be created", error);
+        return notSent("the queue, topic or map could not be created first", error);
     }
 
     /** The failure of an operation whose {@link Prerequisite} has failed. */
     static NGridException notSent(String problem, @Nullable Throwable error) {
-        String message = "not executed: " + problem + " first: " + (error == null ? "no response" : error.getMessage());
+        String message = "not executed: " + problem + ": " + (error == null ? "no response" : error.getMessage());
         if (error instanceof NoQuorumException) {
             return new NoQuorumException(message, error);
         }

@@ -40,7 +40,7 @@ public final class NodeDeclarations {
         }
     }
 
-    private record Started(Audit.Sink audit, Supplier<List<String>> connected, long timeoutNanos, TaskTimer timer) {}
+    private record Started(Audit.Sink audit, RunningNodes running, long timeoutNanos, TaskTimer timer) {}
 
     private final GridClient client;
 
@@ -62,8 +62,8 @@ public final class NodeDeclarations {
      * @param connected the IDs of the other nodes that this one is connected to
      */
     public synchronized void start(Audit.Sink audit, Supplier<List<String>> connected, long timeoutNanos) {
-        started =
-                new Started(audit, connected, timeoutNanos, new TaskTimer("ngrid-" + client.node() + "-declarations"));
+        TaskTimer timer = new TaskTimer("ngrid-" + client.node() + "-declarations");
+        started = new Started(audit, new RunningNodes(client.node(), connected, timer), timeoutNanos, timer);
     }
 
     /** See {@link io.ngrid.api.consumer.BundleAware#declare}. */
@@ -128,7 +128,7 @@ public final class NodeDeclarations {
     }
 
     private String onThisNode(String declarer) {
-        return Declaration.declarer(client.node().toString(), declarer);
+        return Declaration.declarer(client.node(), declarer);
     }
 
     private synchronized UUID run(String program) {
@@ -159,7 +159,7 @@ public final class NodeDeclarations {
         }
         Started with = started();
         ActiveDeclaration added = new ActiveDeclaration(
-                object, declaration, source, client, with.audit(), with.connected(), with.timeoutNanos());
+                object, declaration, source, client, with.audit(), with.running(), with.timeoutNanos());
         if (own.size() >= (declaration.isComplete() ? 1 : DeclarationHistory.MAX_VALUES)) {
             added.replace(own.getFirst());
             all.remove(own.getFirst());
@@ -243,5 +243,6 @@ public final class NodeDeclarations {
 
     public void close() {
         started().timer().close();
+        started().running().markComplete();
     }
 }

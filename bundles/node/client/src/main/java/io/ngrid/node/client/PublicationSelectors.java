@@ -192,7 +192,7 @@ public final class PublicationSelectors {
                         .complete(
                                 error == null
                                         ? null
-                                        : () -> Failures.notSent("the subscriptions could not be read", cause));
+                                        : () -> Failures.notSent("the subscriptions could not be read first", cause));
                 return;
             } catch (Error e) {
                 OutOfMemory.backOff(e);

@@ -11,9 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param run identifies one run of a program, which can make several declarations. Null for any other source, whose declaration replaces
  *     its previous one
  * @param keys the keys of the declared settings
- * @param running the nodes that its node is connected to, and that node itself. Empty below feature level 16
+ * @param running the nodes that its node is connected to, that node itself, and possibly {@link #OTHER_NODES}. Empty below feature level 16
  */
 public record Declaration(String declarer, @Nullable UUID run, List<String> keys, List<String> running) {
+    /** Stands for the nodes that a node may not have reached yet, because it has just started. */
+    public static final String OTHER_NODES = "*";
+
     public Declaration(String declarer, @Nullable UUID run, List<String> keys) {
         this(declarer, run, keys, List.of());
     }

@@ -80,7 +80,8 @@ final class DeclarationRules<S> {
 
     /** The record with this source as its latest one. It has none of the declaration's values yet. */
     DeclarationRecord recordWithSource() {
-        return DeclarationHistory.withLatest(record, declarer, other -> isCurrentLevel && isMember(other));
+        return DeclarationHistory.withLatest(
+                record, declarer, other -> isCurrentLevel && (isListed(other) || isOfVoter(other)));
     }
 
     /** Omits the keys about which the declaration states nothing. */
@@ -122,7 +123,7 @@ final class DeclarationRules<S> {
             applies = !isProtected;
         } else if (own.isEmpty()) { // a rollback that replaces its nodes
             applies = !history.commanded();
-            awaited = applies ? otherSource(key, applied, this::isMember) : null;
+            awaited = applies ? otherSource(key, applied, other -> mayBeRunning(other) || isOfVoter(other)) : null;
         } else { // it was not running when another source has reset the key
             applies = applied.equals(DELETED) && !history.commanded();
         }
@@ -155,7 +156,7 @@ final class DeclarationRules<S> {
         S defaults = table.defaults(table.name(stored));
         boolean changes = isCurrentLevel && !inEffect.equals(value(setting, defaults));
         return new Decision<>(
-                setting, DELETED, true, defaults, changes ? otherSource(key, inEffect, this::isRunning) : null);
+                setting, DELETED, true, defaults, changes ? otherSource(key, inEffect, this::mayBeRunning) : null);
     }
 
     /** Whether a program has passed its settings without a limit that drops data, and has not declared that limit in this run. */
@@ -187,13 +188,19 @@ final class DeclarationRules<S> {
     }
 
     /** A declaration that was sent before the level rose names no nodes, so any source may be running. */
-    private boolean isRunning(Declarer source) {
-        return declaration.running().isEmpty() || declaration.running().contains(Declaration.nodeOf(source.name()));
+    private boolean mayBeRunning(Declarer source) {
+        return isListed(source)
+                || declaration.running().isEmpty()
+                || declaration.running().contains(Declaration.OTHER_NODES);
+    }
+
+    private boolean isListed(Declarer source) {
+        return declaration.running().contains(Declaration.nodeOf(source.name()));
     }
 
     /** A voter is expected to return, whereas a learner that has stopped may never do so. */
-    private boolean isMember(Declarer source) {
-        return isRunning(source) || voters.contains(Declaration.nodeOf(source.name()));
+    private boolean isOfVoter(Declarer source) {
+        return voters.contains(Declaration.nodeOf(source.name()));
     }
 
     /**

@@ -50,7 +50,7 @@ class DeclarationsTest {
      *   <li>{@code file a} or {@code program a}: a declaration; {@code restart a}: the program's next run
      *   <li>{@code set}: a command; {@code recreate}: a deletion and a creation by command; {@code ensure}: a repeated creation
      *   <li>{@code is}: the expected values; {@code fill} and {@code drain}: five elements arrive or leave; {@code refused}: the step must fail; {@code any}: it may wait
-     *   <li>{@code waits}: some keys of the step must wait; {@code stop a}: that node is not running until its next step
+     *   <li>{@code waits}: some keys of the step must wait; {@code stop a}: that node is not running until its next step; {@code starting}: any may be
      *   <li>{@code subscribe a}: a program declares only a filter; {@code age}: three hours pass; {@code kill}: five dead letters arise
      *   <li>{@code pods}: 150 nodes with new names declare the values and end; {@code raise}: the level rises from 15 to 16
      * </ul>
@@ -170,6 +170,7 @@ class DeclarationsTest {
             subscribing resets nothing | open topic=t; program a 1h; restart a; subscribe a filter=k=v; is 1h
             a rolling rollback ends with the last node | open; program a 1h; program b 1h; restart a; waits program a; is 1h; restart b; program b; is none; program a; is none
             a rollback waits for a node to end | open; program a 1h; program b 1h; restart a; waits program a; stop b; program a; is none
+            a node that is still connecting resets nothing | open; program a 1h; program b 1h; stop b; restart a; starting; waits program a; is 1h
             a file keeps what a program has omitted | open; program a 1h; file a 1h; restart a; waits program a; is 1h
             a program keeps what a file has deleted | open; program a 1h; file a 1h; waits file a; is 1h
             a deletion applies with the last file | open; file a 1h; file b 1h; waits file a; is 1h; file b; is none; file a; is none
@@ -300,6 +301,7 @@ class DeclarationsTest {
                 level = FeatureLevel.SAFE_DECLARATIONS;
                 grid.upgradeTo(level);
             }
+            case "starting" -> running.add(Declaration.OTHER_NODES);
             case "stop" -> running.remove(words.get(1));
             case "age" -> grid.advance(Duration.ofHours(3).toNanos());
             case "lease" -> lease();

@@ -203,7 +203,12 @@ final class PreservedState {
             new Row("GridState.tombstones", s -> s.tombstones().barred().contains("barred"), true, false),
             same("QueueState.settings", s -> s.queue(TOPIC).settings(), TOPIC_SETTINGS),
             same("DeliveryState.dedup", s -> left(s, s.queue(TOPIC).dedupDeadline()), 16),
-            same("DeliveryRecord.options", s -> subscription(s).inDeliveryOrder(0, 2), "[4, 3]"),
+            same(
+                    "DeliveryRecord.options",
+                    s -> subscription(s).inDeliveryOrder(0, 2).stream()
+                            .map(sequence -> sequence - skipped(subscription(s)))
+                            .toList(),
+                    "[4, 3]"),
             same(
                     "ElementOptions.priority",
                     s -> subscription(s)
@@ -406,7 +411,7 @@ final class PreservedState {
                     "OrderingKeys.keys",
                     s -> QueueInternals.blocked(keyed(s), hash("a")).size(),
                     2),
-            same("OrderingKeys.keys", s -> QueueInternals.active(keyed(s), hash("b")), 5),
+            same("OrderingKeys.keys", s -> QueueInternals.active(keyed(s), hash("b")) - skipped(keyed(s)), 5),
             same("Held.blocked", s -> keyed(s).held().blocked(), 3),
             same("Held.delayed", s -> keyed(s).held().delayed(), 1),
             same("Held.returned", s -> queue(s).held().returned(), 1),

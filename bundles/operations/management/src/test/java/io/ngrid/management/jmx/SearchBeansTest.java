@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
+import io.ngrid.api.ElementState;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
@@ -78,8 +79,14 @@ class SearchBeansTest {
                 """;
         ((NodeView) node).importLines(Files.writeString(directory.resolve("import"), lines), false, line -> {});
         QueueMXBean bean = queue("traced");
-        assertThat(bean.showElement(1)).endsWith("\na\n\nstack trace:\nError\n at \\u001b[2J");
-        assertThat(bean.showElement(2)).endsWith("\nb");
+        long first = node.queue("traced", Codecs.string())
+                .admin()
+                .list(ElementState.DEAD, 0, 1)
+                .elements()
+                .getFirst()
+                .sequence();
+        assertThat(bean.showElement(first)).endsWith("\na\n\nstack trace:\nError\n at \\u001b[2J");
+        assertThat(bean.showElement(first + 1)).endsWith("\nb");
     }
 
     private static String completed(QueueMXBean queue, String search) {
