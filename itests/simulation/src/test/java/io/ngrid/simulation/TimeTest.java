@@ -96,8 +96,8 @@ class TimeTest extends ThreeNodeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 1000", "false, 5000"})
-    void delayKeepsRunningOnlyThroughAPlannedTransfer(boolean planned, long expectedMillis) {
+    @ValueSource(booleans = {true, false})
+    void delayKeepsRunningAfterAnElection(boolean planned) {
         begin();
         run(5);
         if (planned) {
@@ -109,7 +109,7 @@ class TimeTest extends ThreeNodeFixture {
         long elected = cluster.time().now();
         delay(Duration.ofSeconds(1));
         cluster.time().runUntil(() -> state().readyCount("orders") > 20, 20 * SECOND);
-        assertThat((cluster.time().now() - elected) / 1_000_000).isBetween(expectedMillis - 100, expectedMillis + 100);
+        assertThat((cluster.time().now() - elected) / 1_000_000).isBetween(900L, 1_100L);
     }
 
     @ParameterizedTest
