@@ -58,7 +58,7 @@ class SimulationTest {
     void seedsWithTopicsPassAndReachEveryCase() {
         Set<MessagingCase> missing = EnumSet.complementOf(DeliveryLimitsTest.CASES);
         missing.removeAll(FairSeedsTest.CASES);
-        LongStream seeds = LongStream.concat(LongStream.of(26_671), LongStream.rangeClosed(26_001, 26_200));
+        LongStream seeds = LongStream.concat(LongStream.of(26_233), LongStream.rangeClosed(26_001, 26_200));
         for (long seed : seeds.toArray()) {
             if (!missing.isEmpty() && Plan.of(seed, Options.any()).hasMessaging()) {
                 Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);

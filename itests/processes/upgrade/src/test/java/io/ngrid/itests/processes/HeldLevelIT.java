@@ -121,7 +121,8 @@ class HeldLevelIT {
             await().atMost(LONG).until(() -> node.state().name().equals("REFUSED"));
             assertThat(node.last("state ")).contains(FeatureLevel.OLDEST_SERVED_RELEASE, "ngrid:level-raise");
         }
-        cluster.awaitLevel(HELD.level());
+        // A node that is refused receives no entry, so it keeps the level of its data.
+        assertThat(cluster.node(LEADER).level()).isEqualTo(HELD.level());
     }
 
     private ShopContainer startFirstNodeInKaraf(Kar release) throws IOException {

@@ -32,7 +32,7 @@ abstract class ReleasedDataCases {
     /** More than the log time that passes while the fixture is written and a test runs. */
     private static final Duration TOLERANCE = Duration.ofMinutes(10);
 
-    /** An offline restore chooses the next token from the clock [M11]. */
+    /** A restore or an import chooses the next token from the clock [M11]. */
     private static final String JUMPED_TOKEN = "next-token above all old ones";
 
     /** Without this setting, the age of the fixtures would end their delays and TTLs. */
@@ -119,8 +119,15 @@ abstract class ReleasedDataCases {
                 .map(line -> line.replace("[second, first, third]", "[first, second, third]"))
                 // The online routes do not carry lost deliveries [Q45].
                 .map(line -> line.replaceFirst("^(losses \\S+) \\d", "$1 0"))
+                .map(line -> line.startsWith("next-token ") ? JUMPED_TOKEN : line)
                 .toList();
-        assertThat(preservedOnline(probe())).containsExactlyElementsOf(expected);
+        assertThat(preservedOnline(probe()))
+                .map(ReleasedDataCases::withJumpedToken)
+                .containsExactlyElementsOf(expected);
+    }
+
+    private static String withJumpedToken(String line) {
+        return line.matches("next-token \\d{13,16}") ? JUMPED_TOKEN : line;
     }
 
     final void assertAllData() throws IOException {
@@ -134,9 +141,7 @@ abstract class ReleasedDataCases {
     private void assertData(List<String> content, List<String> probe) throws IOException {
         assertThat(content()).isEqualTo(content);
         assertTimers(state());
-        assertThat(probe())
-                .map(line -> line.matches("next-token \\d{13,16}") ? JUMPED_TOKEN : line)
-                .containsExactlyElementsOf(probe);
+        assertThat(probe()).map(ReleasedDataCases::withJumpedToken).containsExactlyElementsOf(probe);
     }
 
     /** What remains of the recorded content or probe after a restore or an import, which omit entries that have an owner [Q55]. */
