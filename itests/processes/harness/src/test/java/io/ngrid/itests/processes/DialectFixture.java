@@ -35,7 +35,7 @@ final class DialectFixture {
 
     void write() {
         declare("-macro", "@yearly", Schedule.Dialect.UNIX);
-        declare("-stepped", "*/90 4 29 2 *", Schedule.Dialect.UNIX);
+        declare("-stepped", "*/60 4 29 2 *", Schedule.Dialect.UNIX);
         declare("-quartz", "15 30 4 ? 2 6L 2150", Schedule.Dialect.QUARTZ);
         declare("-spring", "0 30 4 29 2 MON", Schedule.Dialect.SPRING);
         declare("-superseded", "0 1 29 2 *", Schedule.Dialect.UNIX);
