@@ -74,9 +74,12 @@ final class GreedyWorkload {
         cluster.onCrash(node -> pending.clear()); // the calls of a crashed node never complete
     }
 
-    /** The value of {@code queues.memory.max} for a node. Nodes differ, so that the budget changes with the connections. */
+    /**
+     * The value of {@code queues.memory.max} for a node. Nodes differ, so that the budget changes with the connections. They differ by less than
+     * an eighth, because a node whose disk is replaced would otherwise stay a stopped learner until an operator raises its limit [M12].
+     */
     static String memoryLimit(Plan plan, int node) {
-        return (64 + (plan.seed() + node) % 4 * 8) + "K";
+        return (64 + (plan.seed() + node) % 4 * 2) + "K";
     }
 
     void start() {
