@@ -158,11 +158,16 @@ class FaultTest {
         TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()));
         awaitConnected(a, b);
         for (int round = 1; round <= 5; round++) {
-            int count = round;
+            int before = a.disconnected.size();
             proxy.reset(); // the proxy cannot reset direct connections to learned addresses
-            a.transport.reconnect();
-            await().atMost(TIMEOUT).until(() -> a.disconnected.size() == count && b.disconnected.size() == count);
-            await().atMost(TIMEOUT).until(() -> a.connected.size() == count + 1 && b.connected.size() == count + 1);
+            a.transport.reconnect(); // so this can end a second connection, if the reset one has been replaced already
+            await().atMost(TIMEOUT).until(() -> {
+                int count = a.disconnected.size();
+                return count > before
+                        && b.disconnected.size() == count
+                        && a.connected.size() == count + 1
+                        && b.connected.size() == count + 1;
+            });
         }
     }
 
