@@ -46,7 +46,6 @@ public final class BundleHost {
                     .getConstructor(BundleContext.class, ConfigurationAdmin.class)
                     .newInstance(context(), stub(ConfigurationAdmin.class, Map.of()));
             Function<Set<String>, URI> logins = roles -> login;
-            method("activate").invoke(component);
             method("bindLogins", Function.class).invoke(component, logins);
             Map<String, String> properties = new HashMap<>(file);
             properties.put("service.pid", "io.ngrid.jms");
