@@ -233,10 +233,14 @@ final class FairWorkload {
      */
     void checkWithoutFaults(SimulatedNode node) {
         while (monitor.size() > 0) {
+            long epoch = cluster.monitor().states.latest().appliedEpoch();
             CompletableFuture<GridClient.WriteResult> receive = node.client()
                     .receiveWaiting(
-                            new DeliveryAction.Receive(QUEUE, 8, 10 * SECOND), STALL_NANOS + SECOND, 5 * SECOND);
+                            new DeliveryAction.Receive(QUEUE, 8, 10 * SECOND), 2 * STALL_NANOS + SECOND, 5 * SECOND);
             cluster.time().tryRunUntil(() -> receive.isDone() || monitor.size() == 0, STALL_NANOS);
+            if (cluster.monitor().states.latest().appliedEpoch() > epoch) { // a handback has begun another grace period
+                cluster.time().tryRunUntil(() -> receive.isDone() || monitor.size() == 0, Grace.NANOS);
+            }
             List<DeliveryRef> held =
                     receive.isDone() && !receive.isCompletedExceptionally() ? deliveries(receive.join()) : List.of();
             cluster.monitor()
@@ -246,7 +250,7 @@ final class FairWorkload {
                             () -> "a waiting consumer gets nothing after the faults: " + receive + "; " + monitor);
             cluster.monitor().check();
             held.forEach(id -> write(node, new DeliveryAction.Ack(id)));
-            cluster.time().tryRunUntil(() -> receive.isDone() && pending() == 0, STALL_NANOS + SECOND);
+            cluster.time().tryRunUntil(() -> receive.isDone() && pending() == 0, 2 * STALL_NANOS + SECOND);
         }
     }
 

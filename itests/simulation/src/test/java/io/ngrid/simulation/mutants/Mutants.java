@@ -390,7 +390,7 @@ public final class Mutants {
                     "39",
                     "a fresh node takes part in a cluster that does not name it",
                     REPLICATION + "FormationCore.java",
-                    "if (!isExcluded() && formed.isVoter(self) || notice.level() >= ReplayLevels.MEMBERS) {",
+                    "if (exclusion == null && formed.isVoter(self) || notice.level() >= ReplayLevels.MEMBERS) {",
                     "if (formed.isVoter(self) || formed.voter(self.node()) == null) {"),
             Mutant.of(
                     "40",
