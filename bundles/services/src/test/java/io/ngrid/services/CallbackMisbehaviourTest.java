@@ -330,6 +330,8 @@ class CallbackMisbehaviourTest {
             }
         }
         found.removeIf(type -> !type.isInterface() && !CompletionStage.class.isAssignableFrom(type));
+        // An update is a step of its codec, and runs only on the thread that has called the map.
+        found.removeIf(type -> type.isAnnotation() || type.getSimpleName().equals("ValueUpdate"));
         found.removeIf(
                 type -> implementedByNGrid.contains(type.getSimpleName()) || data.contains(type.getSimpleName()));
 
