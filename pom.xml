@@ -95,6 +95,7 @@
     <h2.version>2.6.260</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <mariadb.version>4.0.0</mariadb.version>
+    <mysql.version>26.10.0</mysql.version>
     <postgresql.version>42.7.15</postgresql.version>
     <guava.testlib.version>33.8.0-jre</guava.testlib.version>
     <archunit.version>1.5.1</archunit.version>
