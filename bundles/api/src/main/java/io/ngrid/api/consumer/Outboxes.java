@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.NGridNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,16 +23,30 @@ public final class Outboxes {
      * @param rows the committed rows
      * @param oldestMillis the age of the oldest row; 0 if there is none
      * @param refusedRows the rows that the cluster has refused
-     * @param blockedDestinations the queues and topics that accept no rows
-     * @param failing whether the relay cannot use the database or the cluster
+     * @param blockedDestinations the queues and topics that accept no rows, each with the reason
+     * @param absentCluster the ID of another cluster whose rows no relay takes; null if there is none
+     * @param stalledMillis the time since the relay last completed a pass without a problem, or since its start. A relay that works does that
+     *     about once a second, even without rows. The time also grows while it hangs in a call
+     * @param problem why the last pass sent nothing, and the remedy if it is known; null if that pass succeeded
      */
     public record Status(
             @Nullable Long table,
             long rows,
             long oldestMillis,
             long refusedRows,
-            long blockedDestinations,
-            boolean failing) {}
+            List<String> blockedDestinations,
+            @Nullable String absentCluster,
+            long stalledMillis,
+            @Nullable String problem) {
+        /**
+         * Tells whether the last pass has failed.
+         *
+         * @return whether there is a problem
+         */
+        public boolean failing() {
+            return problem != null;
+        }
+    }
 
     /** A running outbox. */
     @FunctionalInterface
@@ -44,17 +59,20 @@ public final class Outboxes {
         Status status();
     }
 
-    private static final List<Source> RUNNING = new CopyOnWriteArrayList<>();
+    private record Running(NGridNode node, Source outbox) {}
+
+    private static final List<Running> RUNNING = new CopyOnWriteArrayList<>();
 
     private Outboxes() {}
 
     /**
      * Registers an outbox.
      *
+     * @param node the node to which it relays
      * @param outbox the outbox
      */
-    public static void add(Source outbox) {
-        RUNNING.add(outbox);
+    public static void add(NGridNode node, Source outbox) {
+        RUNNING.add(new Running(node, outbox));
     }
 
     /**
@@ -63,7 +81,7 @@ public final class Outboxes {
      * @param outbox the outbox
      */
     public static void remove(Source outbox) {
-        RUNNING.remove(outbox);
+        RUNNING.removeIf(running -> running.outbox().equals(outbox));
     }
 
     /**
@@ -74,7 +92,7 @@ public final class Outboxes {
     public static List<Status> statuses() {
         Set<Long> tables = new HashSet<>();
         return RUNNING.stream()
-                .map(Source::status)
+                .map(running -> running.outbox().status())
                 .filter(status -> status.table() == null || tables.add(status.table()))
                 .toList();
     }

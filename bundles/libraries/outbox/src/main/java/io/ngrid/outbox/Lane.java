@@ -22,6 +22,7 @@ final class Lane {
     private long dueNanos;
     private long blockedSinceNanos;
     private boolean reported;
+    private String lastReason = "";
 
     Lane(String destination, long nowNanos) {
         this.destination = destination;
@@ -51,6 +52,10 @@ final class Lane {
         return reported;
     }
 
+    String problem() {
+        return describe(destination) + ": " + lastReason;
+    }
+
     /** Returns whether the destination can share batches again. */
     boolean sent(int rows, long nowNanos) {
         if (reported) {
@@ -76,6 +81,7 @@ final class Lane {
      */
     boolean pause(String reason, int lanes, long nowNanos) {
         limit = 1;
+        lastReason = reason;
         blockedSinceNanos = pauseNanos == 0 ? nowNanos : blockedSinceNanos;
         long longest = Math.max(MAX_PAUSE_NANOS, lanes * 2 * MIN_PAUSE_NANOS);
         pauseNanos = Math.min(Math.max(lanes * MIN_PAUSE_NANOS, 2 * pauseNanos), longest);

@@ -6,6 +6,7 @@ import io.ngrid.api.QueueSettings;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -98,8 +99,12 @@ final class Relay {
         return lanes.values().stream().min(Comparator.comparingLong(lane -> lane.dueNanos() - now));
     }
 
-    long blockedDestinations() {
-        return lanes.values().stream().filter(Lane::isBlocked).count();
+    List<String> blockedDestinations() {
+        return lanes.values().stream()
+                .filter(Lane::isBlocked)
+                .map(Lane::problem)
+                .sorted()
+                .toList();
     }
 
     private boolean send(Lane lane) throws SQLException {

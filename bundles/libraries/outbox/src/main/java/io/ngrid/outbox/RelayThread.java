@@ -6,6 +6,7 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Outboxes;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -43,8 +44,9 @@ final class RelayThread {
     private volatile boolean closed;
 
     private volatile OutboxTable.Totals totals = OutboxTable.Totals.EMPTY;
-    private volatile long blockedDestinations;
-    private volatile boolean failing;
+    private volatile List<String> blockedDestinations = List.of();
+    private volatile @Nullable String problem;
+    private volatile long passedNanos = System.nanoTime();
     private final Outboxes.Source source = this::status;
 
     private Relay.Next next = Relay.Next.WHEN_NEEDED;
@@ -66,7 +68,7 @@ final class RelayThread {
     void start() {
         thread.setDaemon(true);
         thread.start();
-        Outboxes.add(source);
+        Outboxes.add(node, source);
     }
 
     void wakeUp() {
@@ -99,7 +101,14 @@ final class RelayThread {
         OutboxTable.Totals current = totals;
         long age = current.rows() == 0 ? 0 : Math.max(0, System.currentTimeMillis() - current.oldestMillis());
         return new Outboxes.Status(
-                handover.knownIdentity(), current.rows(), age, current.refused(), blockedDestinations, failing);
+                handover.knownIdentity(),
+                current.rows(),
+                age,
+                current.refused(),
+                blockedDestinations,
+                current.absentCluster(),
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - passedNanos),
+                problem);
     }
 
     private void run() {
@@ -241,8 +250,8 @@ final class RelayThread {
         handover.reset();
         Class<?> type = e instanceof SQLException ? SQLException.class : e.getClass();
         long now = System.nanoTime();
-        failingSinceNanos = failing ? failingSinceNanos : now;
-        failing = true;
+        failingSinceNanos = problem != null ? failingSinceNanos : now;
+        problem = e instanceof NGridException ? String.valueOf(e.getMessage()) : e.toString();
         if (type.equals(loggedType)
                 || closed
                 || (e instanceof NoQuorumException && now - failingSinceNanos < QUIET_NANOS)) {
@@ -264,7 +273,8 @@ final class RelayThread {
     }
 
     private void recovered() {
-        failing = false;
+        passedNanos = System.nanoTime();
+        problem = null;
         if (loggedType != null) {
             loggedType = null;
             LOG.info("the outbox works again");

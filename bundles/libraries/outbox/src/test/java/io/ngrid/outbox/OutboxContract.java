@@ -287,7 +287,7 @@ abstract class OutboxContract {
 
         awaitRows(597);
         assertThat(content(jobs)).containsExactly("other");
-        await().until(() -> status().blockedDestinations() == 1 && status().rows() == 597);
+        await().until(() -> status().blockedDestinations().size() == 1 && status().rows() == 597);
         assertThat(status().oldestMillis()).isPositive();
         assertThat(database.column("SELECT last_error FROM ngrid_outbox WHERE last_error IS NOT NULL"))
                 .containsExactly("it is full");
@@ -296,7 +296,10 @@ abstract class OutboxContract {
         node.changeQueue(QueueSettings.of("Jobs", "string"));
         awaitRows(0);
         assertThat(content(small)).isEqualTo(numbers(600).subList(1, 600));
-        await().until(() -> status().equals(new Outboxes.Status(status().table(), 0, 0, 0, 0, false)));
+        await().until(() -> {
+            Outboxes.Status now = status();
+            return now.equals(new Outboxes.Status(now.table(), 0, 0, 0, List.of(), null, now.stalledMillis(), null));
+        });
     }
 
     @Test
@@ -442,7 +445,7 @@ abstract class OutboxContract {
                     grid.queue(QueueSettings.of("q" + name, "string").withCapacity(1), Codecs.string()),
                     numbers(5));
         }
-        await().until(() -> status().blockedDestinations() == 40);
+        await().until(() -> status().blockedDestinations().size() == 40);
 
         numbers(40).forEach(name -> node.changeQueue(QueueSettings.of("q" + name, "string")));
         awaitRows(0);

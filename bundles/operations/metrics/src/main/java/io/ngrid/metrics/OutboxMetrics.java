@@ -27,7 +27,9 @@ final class OutboxMetrics {
         out.gauge(
                 "outbox_blocked_destinations",
                 "Queues and topics that accept no rows, for example because they are full.",
-                all.stream().mapToLong(Outboxes.Status::blockedDestinations).sum());
+                all.stream()
+                        .mapToLong(status -> status.blockedDestinations().size())
+                        .sum());
         out.flag(
                 "outbox_problem",
                 "Whether the relay cannot use the database or the cluster.",

@@ -171,8 +171,8 @@ class MetricsServletTest {
         awaitSeries("ngrid_schedule_last_run_timestamp_seconds{schedule=\"leap\"} 0.0");
         management.addGateway(new FakeGateway(), "");
         management.monitoring().statusNow();
-        Outboxes.Source outbox = () -> new Outboxes.Status(1L, 7, 1_500, 2, 3, false);
-        Outboxes.add(outbox);
+        Outboxes.Source outbox = () -> new Outboxes.Status(1L, 7, 1_500, 2, List.of("queue=full"), null, 0, null);
+        Outboxes.add(nodes.node(1), outbox);
         String scraped = get("/metrics").text();
         Outboxes.remove(outbox);
         assertThat(scraped).contains("ngrid_outbox_rows 7.0", "ngrid_outbox_oldest_age_seconds 1.5");
