@@ -324,7 +324,7 @@ groups:
           severity: warning
         annotations:
           summary: Rows wait in the outbox of {{ $labels.instance }}.
-          description: The log of that instance and the column last_error of its table give the reason.
+          description: The console and ngrid:findings give the cause, and what to do.
 
   # These alerts repeat the findings that no rule above covers. See docs/operate/findings.md.
   - name: ngrid-findings
@@ -374,7 +374,8 @@ groups:
             (
               ngrid_findings{
                 code!~"forming|no-leader|writes-refused|node-degraded|node-refused|node-lagging|node-memory|disk-full|disk-low|certificate",
-                code!~"file-refused|listener-refused|gateway|subscription-full|queue-full|no-consumer|paused|dead-letters|backup-failed|backup-overdue"}
+                code!~"file-refused|listener-refused|gateway|subscription-full|queue-full|no-consumer|paused|dead-letters|backup-failed|backup-overdue",
+                code!="outbox-stalled"}
               unless ngrid_findings{code="maps-memory", severity="warning"}
               unless ngrid_findings{subject="queue", code=~"key-blocked|handler-hung|retrying|stalled|not-selected|codec-missing|queue-memory|queue-disk"}
             ) * on (job, namespace, cluster, instance) group_left (cluster_name) ngrid:node)

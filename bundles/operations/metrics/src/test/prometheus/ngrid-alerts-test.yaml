@@ -546,18 +546,21 @@ tests:
       - {series: 'ngrid_outbox_oldest_age_seconds{job="ngrid",instance="b"}', values: 2x40}
       - {series: 'ngrid_outbox_problem{job="ngrid",instance="b"}', values: 0x40}
       - {series: 'ngrid_outbox_problem{job="ngrid",instance="c"}', values: 1x40}
+      - {series: 'ngrid_has_leader{job="ngrid",instance="c"}', values: 1x40}
+      - {series: 'ngrid_findings{job="ngrid",instance="c",code="outbox-stalled",subject="node",name="node-3",severity="warning"}', values: 1x40}
     alert_rule_test:
+      - {alertname: NGridFinding, eval_time: 35m, exp_alerts: []}
       - alertname: NGridOutboxStalled
         eval_time: 35m
         exp_alerts:
           - exp_labels: {job: ngrid, instance: a, severity: warning}
             exp_annotations:
               summary: Rows wait in the outbox of a.
-              description: The log of that instance and the column last_error of its table give the reason.
+              description: The console and ngrid:findings give the cause, and what to do.
           - exp_labels: {job: ngrid, instance: c, severity: warning}
             exp_annotations:
               summary: Rows wait in the outbox of c.
-              description: The log of that instance and the column last_error of its table give the reason.
+              description: The console and ngrid:findings give the cause, and what to do.
 
   - interval: 1m
     input_series:

@@ -5,16 +5,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the metrics read the running outboxes of this process, without a dependency between the two bundles. Thread-safe.
+ * Lets the metrics and the nodes read the running outboxes of this process, without a dependency on their bundle. Thread-safe.
  *
  * @since 1.12
  */
 public final class Outboxes {
     /** The map in which the outboxes record the last batch of each table, and the IDs that the cluster has had. */
     public static final String MAP = "ngrid.outbox";
+
+    /** The time after which a problem of an outbox needs an operator. An election or a short outage of the database ends earlier. */
+    public static final long STALLED_MILLIS = 30_000;
 
     /**
      * What a relay has seen last.
@@ -45,6 +49,15 @@ public final class Outboxes {
          */
         public boolean failing() {
             return problem != null;
+        }
+
+        /**
+         * Tells whether the relay has been failing or hanging for {@link #STALLED_MILLIS}.
+         *
+         * @return whether it needs an operator
+         */
+        public boolean stalled() {
+            return stalledMillis >= STALLED_MILLIS;
         }
     }
 
@@ -85,14 +98,26 @@ public final class Outboxes {
     }
 
     /**
+     * Reads the outboxes of some nodes.
+     *
+     * @param nodes selects among the nodes that the outboxes were started with
+     * @return one status for each outbox
+     */
+    public static List<Status> statusesOf(Predicate<NGridNode> nodes) {
+        return RUNNING.stream()
+                .filter(running -> nodes.test(running.node()))
+                .map(running -> running.outbox().status())
+                .toList();
+    }
+
+    /**
      * Reads all outboxes.
      *
      * @return one status for each table, even if several outboxes share it
      */
     public static List<Status> statuses() {
         Set<Long> tables = new HashSet<>();
-        return RUNNING.stream()
-                .map(running -> running.outbox().status())
+        return statusesOf(_ -> true).stream()
                 .filter(status -> status.table() == null || tables.add(status.table()))
                 .toList();
     }

@@ -9,6 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.spi.admin.Operations;
 import io.ngrid.spring.ActuatorApplication.Reply;
 import io.ngrid.spring.ManualPage.Script;
@@ -73,6 +74,21 @@ class EndpointTest {
                 .filter(route -> route.startsWith(method + " "))
                 .map(route -> route.substring(method.length() + 1))
                 .toList();
+    }
+
+    @Test
+    void showsAStalledOutboxAndStaysHealthy() {
+        Outboxes.Source outbox = () -> new Outboxes.Status(
+                null, 0, 0, 0, List.of(), null, Outboxes.STALLED_MILLIS, "no driver for jdbc:x://db?password=secret");
+        try (ActuatorApplication shop = start(ALL)) {
+            Outboxes.add(shop.context().getBean(NGridNode.class), outbox);
+
+            await().untilAsserted(() -> assertThat(shop.get("").body())
+                    .contains("\"code\":\"outbox-stalled\"", "no driver for jdbc:x://db?password=***"));
+            assertThat(shop.statusOf(shop.management() + "/actuator/health")).isEqualTo(200);
+        } finally {
+            Outboxes.remove(outbox);
+        }
     }
 
     @Test

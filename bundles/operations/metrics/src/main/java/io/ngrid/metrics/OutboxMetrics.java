@@ -32,7 +32,7 @@ final class OutboxMetrics {
                         .sum());
         out.flag(
                 "outbox_problem",
-                "Whether the relay cannot use the database or the cluster.",
-                all.stream().anyMatch(Outboxes.Status::failing));
+                "Whether the relay cannot use the database or the cluster, or hangs in a call to them.",
+                Outboxes.statusesOf(_ -> true).stream().anyMatch(status -> status.failing() || status.stalled()));
     }
 }

@@ -15,8 +15,11 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         name = "check",
         description = "Runs health checks and prints an OK or FAIL line for each; fails if any check fails")
 public final class CheckCommand extends ReportCommand {
-    private static final Set<String> DAMAGE =
-            Set.of(FindingType.ELEMENT_DAMAGED.code(), FindingType.STORAGE_UNREPAIRABLE.code());
+    /** These fail no check, because a probe could then restart the node. That repairs no database, and a damaged node may not start again. */
+    private static final Set<String> WARNINGS = Set.of(
+            FindingType.ELEMENT_DAMAGED.code(),
+            FindingType.STORAGE_UNREPAIRABLE.code(),
+            FindingType.OUTBOX_STALLED.code());
 
     @Option(name = "--ready", description = "Check only whether this node can serve calls")
     private boolean ready;
@@ -48,11 +51,11 @@ public final class CheckCommand extends ReportCommand {
         }
         report(out, checks, () -> checks.forEach(out::print));
         if (all && !isJson()) {
-            // Damage fails no check, because a probe could then restart a node that cannot start again.
             monitoring().allFindings().stream()
-                    .filter(finding -> DAMAGE.contains(finding.code()))
-                    .forEach(finding ->
-                            out.print("WARN " + finding.code() + " " + finding.name() + "; see ngrid:findings"));
+                    .filter(finding -> WARNINGS.contains(finding.code()))
+                    .map(finding -> "WARN " + finding.code() + " " + finding.name() + "; see ngrid:findings")
+                    .distinct()
+                    .forEach(out::print);
         }
         long failed = checks.stream().filter(check -> !check.ok()).count();
         if (failed > 0) {

@@ -184,6 +184,12 @@ public enum FindingType {
             "That node's log has the exception, under listener_failed. Remove its cause, or correct or close the listener. If"
                     + " the entry cannot be decoded, deploy a class that reads it, or write or remove its key. The change is retried at"
                     + " least once a minute."),
+    OUTBOX_STALLED(
+            Section.NODE_WARNING,
+            "The relay of an [outbox](../java/outbox.md#if-rows-stay-in-the-table) has failed or hung for 30 seconds. The finding also"
+                    + " appears if the oldest row has that age and rows are refused or wait for their queue or topic, or if another cluster"
+                    + " has left rows in the table for a minute.",
+            "Remove that cause. The rows stay in the table, and the relay resumes automatically. That node's log has the details."),
     HANDLER_HUNG(
             Section.QUEUE_WARNING,
             "A handler or AMQP client has held one element for 5 minutes.",

@@ -1,5 +1,6 @@
 package io.ngrid.management.jmx;
 
+import io.ngrid.management.ClusterMXBean;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.spi.admin.Management;
@@ -10,6 +11,10 @@ public final class NodeMBeans {
 
     public static NodeMXBean of(Management management) {
         return new NodeBean(management, new NotificationListeners("test"));
+    }
+
+    public static ClusterMXBean cluster(Management management) {
+        return new ClusterBean(management);
     }
 
     public static QueueMXBean queue(Management management, String name) {

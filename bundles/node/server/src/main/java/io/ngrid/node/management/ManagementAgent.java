@@ -97,6 +97,7 @@ public final class ManagementAgent implements AutoCloseable {
         ownReport = new OwnReport(engine, consumers, overdueSingletons, keptFiles::report, backups);
         ownConditions.add(addresses::conditions);
         ownConditions.add(LaggingLearners::of);
+        ownConditions.add(StalledOutboxes::of);
         ownConditions.add(status -> formerData.conditions().stream());
         exchange = executor("management");
         disk = executor("management-disk");
