@@ -187,7 +187,8 @@ public interface Delivery<E> {
      * }</pre>
      *
      * <p>The parts are discarded if the listener throws, is interrupted, or returns or rejects the element, or if the Spring
-     * transaction in which it has added them is rolled back. If the step is not applied,
+     * transaction in which it has added them is rolled back. With the Spring Boot starter, that also holds if an interceptor catches the
+     * listener's exception, and a repeated run replaces the parts of the previous one. If the step is not applied,
      * the element is redelivered without counting an attempt, except that it is acknowledged after
      * {@link AtomicResult.Status#DUPLICATE}. An exception of the step counts as if the listener had thrown it.
      *

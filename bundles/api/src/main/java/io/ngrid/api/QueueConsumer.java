@@ -17,9 +17,10 @@ public interface QueueConsumer extends AutoCloseable {
      *
      * @param queue the queue to consume
      * @param settings the settings of the consumer
-     * @param listener the listener, which is called on threads named {@code ngrid-consumer-QUEUE-NUMBER}
+     * @param listener the listener, which is called on threads named {@code ngrid-consumer-QUEUE-NUMBER}; the advice of a Spring proxy applies
      * @param <E> the type of the elements
      * @return the running consumer; close it to stop consuming
+     * @throws ConfigurationException if the listener is a Spring proxy that hides its interface or its handler, or is asynchronous
      */
     static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {

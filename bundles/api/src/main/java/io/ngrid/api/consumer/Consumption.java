@@ -72,6 +72,7 @@ public final class Consumption<E> implements QueueConsumer {
         this.tickNanos = settings.lease().toNanos() / 3;
         String listenerName = listener.getClass().getName();
         BatchLimits batches = BatchLimits.of(settings, listener, listenerName);
+        QueueListener<E> handler = ListenerProxies.resolve(listener, listenerName);
         int prefetch = batches.batchesFor(settings.prefetch());
         AutoPrefetch auto =
                 settings.autoPrefetch() ? new AutoPrefetch(settings.concurrency(), prefetch, System.nanoTime()) : null;
@@ -116,7 +117,7 @@ public final class Consumption<E> implements QueueConsumer {
                         acknowledger,
                         redeliveries,
                         new FailureLog(this.queue, listenerName),
-                        listener),
+                        handler),
                 receiver,
                 acknowledger);
     }

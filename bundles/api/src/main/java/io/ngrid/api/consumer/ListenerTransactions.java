@@ -20,13 +20,27 @@ public final class ListenerTransactions {
         void undo(boolean outermost);
     }
 
-    private static final ThreadLocal<@Nullable ListenerTransactions> CURRENT = new ThreadLocal<>();
+    /**
+     * How a transaction has ended.
+     *
+     * @since 1.13
+     */
+    public enum Outcome {
+        /** Its work is durable, or has passed to the enclosing transaction. */
+        COMMITTED,
+        /** It was rolled back or its outcome is unknown, and its caller gets an exception. */
+        FAILED,
+        /** It was rolled back, and its caller may get no exception. */
+        SILENT_ROLLBACK
+    }
+
+    private static volatile Runnable beforeCall = () -> {};
     private static volatile Runnable probe = () -> {};
 
     // Guarded by this.
     private final List<Effect> effects = new ArrayList<>();
-    private int open;
-    private boolean listenerRolledBack;
+    private final List<Transaction> open = new ArrayList<>();
+    private final List<ListenerRuns> silentlyRolledBack = new ArrayList<>();
 
     ListenerTransactions() {}
 
@@ -36,37 +50,62 @@ public final class ListenerTransactions {
      * @return null outside a listener
      */
     public static @Nullable ListenerTransactions current() {
-        return CURRENT.get();
+        List<? extends TrackingDelivery<?>> deliveries = TrackingDelivery.ofCurrentCall();
+        return deliveries == null ? null : deliveries.getFirst().transactions();
     }
 
     /**
-     * Lets a framework report a transaction whose beginning it has not seen.
+     * Connects the framework that reports transactions.
      *
-     * @param reporter runs before a listener acknowledges an element, and calls {@link #begin} if necessary
+     * @param preparation runs before each call of a listener
+     * @param reporter runs before a listener acknowledges an element, and calls {@link #begin} for a transaction whose beginning it has not seen
+     * @since 1.13
      */
-    public static void setProbe(Runnable reporter) {
+    public static void setFramework(Runnable preparation, Runnable reporter) {
+        beforeCall = preparation;
         probe = reporter;
     }
 
-    static void setCurrent(@Nullable ListenerTransactions call) {
-        CURRENT.set(call);
+    static void prepareCall() {
+        beforeCall.run();
     }
 
     /**
      * Reports that a transaction has begun.
      *
-     * @param isListenerMethod whether it spans the listener's own method
-     * @return the transaction, which must be ended once
+     * @param key identifies it for {@link #find}
+     * @return the transaction, which must be ended
      */
-    public synchronized Transaction begin(boolean isListenerMethod) {
-        open++;
-        return new Transaction(effects.size(), isListenerMethod && open == 1);
+    public synchronized Transaction begin(Object key) {
+        Transaction transaction = new Transaction(key, effects.size());
+        open.add(transaction);
+        return transaction;
+    }
+
+    /**
+     * Finds an open transaction.
+     *
+     * @param key the argument of {@link #begin}
+     * @return null if it has ended, or was not reported
+     * @since 1.13
+     */
+    public synchronized @Nullable Transaction find(Object key) {
+        return open.stream().filter(each -> each.key.equals(key)).findFirst().orElse(null);
+    }
+
+    /** The open transactions were begun by the interceptors of a listener, whose method now runs within them. */
+    void beginRun(ListenerRuns runs) {
+        probe.run();
+        synchronized (this) {
+            silentlyRolledBack.removeIf(runs::equals);
+            open.forEach(transaction -> transaction.spanned = runs);
+        }
     }
 
     boolean isOpen() {
         probe.run();
         synchronized (this) {
-            return open > 0;
+            return !open.isEmpty();
         }
     }
 
@@ -74,35 +113,29 @@ public final class ListenerTransactions {
     boolean record(Effect effect) {
         probe.run();
         synchronized (this) {
-            return open > 0 && effects.add(effect);
+            return !open.isEmpty() && effects.add(effect);
         }
     }
 
     /** Why the listener's work is not committed although it has returned; null if it is. */
     synchronized @Nullable String problem() {
-        if (open > 0) {
+        if (!open.isEmpty()) {
             return "it has left a transaction open";
         }
-        return listenerRolledBack ? "its transaction was rolled back" : null;
+        return silentlyRolledBack.isEmpty() ? null : "its transaction was rolled back";
     }
 
     /** An open transaction. */
     public final class Transaction {
+        private final Object key;
         private final int start;
-        private final boolean spansListener;
 
-        private Transaction(int start, boolean spansListener) {
+        /** Null unless the transaction spans a listener's method. Guarded by the enclosing object. */
+        private @Nullable ListenerRuns spanned;
+
+        private Transaction(Object key, int start) {
+            this.key = key;
             this.start = start;
-            this.spansListener = spansListener;
-        }
-
-        /**
-         * Returns whether a rollback must not pass for a commit.
-         *
-         * @return {@code true} if the transaction spans the listener, or has acknowledgements or parts
-         */
-        public boolean decidesAnAcknowledgement() {
-            return spansListener || savepoint() > start;
         }
 
         /**
@@ -126,25 +159,30 @@ public final class ListenerTransactions {
         }
 
         /**
-         * Ends the transaction.
+         * Ends the transaction, unless it has ended.
          *
-         * @param committed false after a rollback, or if the outcome is unknown
+         * @param outcome its outcome
          */
-        public void end(boolean committed) {
-            boolean outermost;
+        public void end(Outcome outcome) {
+            boolean committed = outcome == Outcome.COMMITTED;
+            boolean mustBeRepeated;
             List<Effect> ended;
             synchronized (ListenerTransactions.this) {
-                outermost = --open == 0;
+                if (!open.remove(this)) {
+                    return;
+                }
+                boolean outermost = open.isEmpty();
                 ended = outermost || !committed ? takeFrom(outermost ? 0 : start) : List.of();
-                if (spansListener) {
-                    listenerRolledBack = !committed;
+                // A transaction that spans the listener fails the call as a whole, unless an interceptor handles that.
+                mustBeRepeated = outermost && spanned == null;
+                if (spanned != null && outcome == Outcome.SILENT_ROLLBACK) {
+                    silentlyRolledBack.add(spanned);
                 }
             }
             if (committed) {
                 ended.forEach(Effect::commit);
             } else {
-                // A listener that spans its transaction fails as a whole, unless an interceptor repeats it.
-                undo(ended, outermost && !spansListener);
+                undo(ended, mustBeRepeated);
             }
         }
 

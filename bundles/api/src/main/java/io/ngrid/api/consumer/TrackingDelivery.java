@@ -32,6 +32,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrackingDelivery.class);
     private static final ThreadLocal<@Nullable Delivery<?>> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable List<? extends TrackingDelivery<?>>> CALL = new ThreadLocal<>();
 
     private final HeldDelivery<E> held;
     private final Delivery<E> delivery;
@@ -65,11 +66,21 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         return CURRENT.get();
     }
 
+    /** The deliveries of the listener that this thread is running, if any. */
+    static @Nullable List<? extends TrackingDelivery<?>> ofCurrentCall() {
+        return CALL.get();
+    }
+
+    ListenerTransactions transactions() {
+        return transactions;
+    }
+
     /** Calls a listener. Only a {@link BatchListener} can be passed several deliveries. */
     static <E> void pass(List<TrackingDelivery<E>> deliveries, QueueListener<E> listener) throws Exception {
         ListenerTransactions transactions = deliveries.getFirst().transactions;
-        ListenerTransactions.setCurrent(transactions);
+        CALL.set(deliveries);
         try {
+            ListenerTransactions.prepareCall();
             if (listener instanceof BatchListener<E> batches) {
                 batches.onBatch(List.copyOf(deliveries));
             } else {
@@ -78,7 +89,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
             }
         } finally {
             CURRENT.set(null); // keeps the thread's map entry, which every element needs
-            ListenerTransactions.setCurrent(null);
+            CALL.set(null);
             deliveries.forEach(TrackingDelivery::listenerReturned);
         }
         String problem = transactions.problem();
@@ -280,6 +291,20 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         ackAwaitsCommit = awaitedCommit;
         added = added == null ? null : added.first(parts);
         rolledBack |= outermost;
+    }
+
+    /** Returns an action that forgets the parts which the listener adds from now on, and the rollbacks which discard them. */
+    synchronized Runnable checkpoint() {
+        int parts = added == null ? 0 : added.parts().size();
+        boolean wasRolledBack = rolledBack;
+        return () -> {
+            synchronized (this) {
+                if (!returned) {
+                    restore(ackAwaitsCommit, parts, false);
+                    rolledBack = wasRolledBack;
+                }
+            }
+        };
     }
 
     private void ackNow() {

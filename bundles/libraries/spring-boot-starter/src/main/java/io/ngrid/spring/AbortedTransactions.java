@@ -3,12 +3,25 @@ package io.ngrid.spring;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /** After a failed statement, PostgreSQL answers a commit with a rollback, and its driver reports success. */
 final class AbortedTransactions {
     private AbortedTransactions() {}
+
+    /** Checks the connection of a JDBC or JPA transaction, unless Spring itself is going to report a rollback. */
+    static void refuseOwnConnection(TransactionExecution transaction) {
+        if (transaction instanceof DefaultTransactionStatus status
+                && !status.isRollbackOnly()
+                && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                && jdbc.hasConnectionHolder()) {
+            refuse(jdbc.getConnectionHolder());
+        }
+    }
 
     /** Throws if a resource of a transaction is such a connection. */
     static void refuse(Object resource) {
@@ -23,7 +36,8 @@ final class AbortedTransactions {
                 }
             }
         } catch (SQLException e) {
-            throw new UnexpectedRollbackException(
+            // After a TransactionException, Spring would skip the rollback, and Hibernate would keep the connection.
+            throw new InvalidDataAccessApiUsageException(
                     "PostgreSQL cannot commit after a failed statement; use ON CONFLICT or a savepoint", e);
         }
     }

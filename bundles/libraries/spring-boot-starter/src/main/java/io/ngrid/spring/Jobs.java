@@ -2,13 +2,13 @@ package io.ngrid.spring;
 
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.consumer.BatchLimits;
+import io.ngrid.api.consumer.ListenerProxies;
 import io.ngrid.node.schedule.Definition;
 import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.schedule.Scheduler;
@@ -17,17 +17,12 @@ import io.ngrid.spi.settings.SingletonSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.context.ApplicationContext;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
-import org.springframework.util.ClassUtils;
 
 /** Turns the properties of workers, singletons and schedules into jobs that can be started. */
 final class Jobs {
@@ -101,24 +96,18 @@ final class Jobs {
     }
 
     private QueueListener<Object> listener(Section section, ListenerSettings settings) {
-        QueueListener<?> bean = bean(section, QueueListener.class);
-        requireSynchronous(section, AopProxyUtils.ultimateTargetClass(bean));
-        var _ = BatchLimits.of(settings.consumer(), bean, section.toString()); // the worker starts only later
-        return advised(bean);
-    }
-
-    /** The proxy of an asynchronous method returns at once, so the element would be acknowledged even if the method fails. */
-    private static void requireSynchronous(Section section, Class<?> listener) {
-        boolean async = AnnotatedElementUtils.hasAnnotation(listener, Async.class)
-                || Stream.of(listener.getMethods())
-                        .filter(method ->
-                                Set.of("onElement", "onDelivery", "onBatch").contains(method.getName()))
-                        .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, Async.class));
-        if (async) {
-            throw new ConfigurationException(
-                    section + " has a listener with @Async, which would lose the elements that fail; remove it from "
-                            + listener.getName() + ", and set " + section + ".concurrency");
+        @SuppressWarnings("unchecked")
+        QueueListener<Object> bean = bean(section, QueueListener.class);
+        // The worker makes most of these checks too, but it starts only later.
+        String source = section.toString();
+        ListenerAdvice.requireSynchronous(bean, source);
+        var _ = ListenerProxies.resolve(bean, source);
+        var _ = BatchLimits.of(settings.consumer(), bean, source);
+        ListenerSettings.Topic topic = settings.topic();
+        if (topic != null && topic.subscription() == null) {
+            ListenerProxies.requireProxied(bean, "onMissed", source);
         }
+        return bean;
     }
 
     /** A dead-letter queue needs no declaration, because it has the codec of its queue. */
@@ -140,33 +129,6 @@ final class Jobs {
                 key,
                 "= " + name + " is not a declared " + kind.word() + "; correct the name, or set " + declaration
                         + ".codec");
-    }
-
-    /**
-     * The default {@code onDelivery} would call {@code onElement} behind the bean's proxy, and so without its transaction. The worker takes
-     * the context class loader from the listener's class, which would be this library's.
-     */
-    private QueueListener<Object> advised(QueueListener<?> bean) {
-        @SuppressWarnings("unchecked")
-        QueueListener<Object> listener = (QueueListener<Object>) bean;
-        Class<?> target = AopProxyUtils.ultimateTargetClass(bean);
-        if (target == bean.getClass()
-                || ClassUtils.getMethod(target, "onDelivery", Delivery.class).getDeclaringClass()
-                        != QueueListener.class) {
-            return listener;
-        }
-        return new QueueListener<>() {
-            @Override
-            public void onElement(Object element) throws Exception {
-                Thread.currentThread().setContextClassLoader(context.getClassLoader());
-                listener.onElement(element);
-            }
-
-            @Override
-            public void onMissed() throws Exception {
-                listener.onMissed();
-            }
-        };
     }
 
     private Job singleton(Section section) {

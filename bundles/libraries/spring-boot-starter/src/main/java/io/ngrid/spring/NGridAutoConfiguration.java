@@ -33,6 +33,7 @@ import org.springframework.core.env.Environment;
 @Import({
     HealthIndicators.Boot3.class,
     HealthIndicators.Boot4.class,
+    ListenerAdvice.class,
     Meters.Setup.class,
     Traces.class,
     CamelClustering.class

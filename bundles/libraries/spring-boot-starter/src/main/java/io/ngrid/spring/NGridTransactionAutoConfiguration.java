@@ -12,6 +12,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -29,6 +30,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
         })
 @Conditional(NGridNodeAutoConfiguration.IsEnabled.class)
 @ConditionalOnClass(name = "org.springframework.transaction.PlatformTransactionManager")
+@Import(ListenerAdvice.class)
 public final class NGridTransactionAutoConfiguration {
     NGridTransactionAutoConfiguration() {}
 

@@ -5,48 +5,48 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * Follows one Spring transaction for the workers and the outbox. Spring itself still reports a transaction as active during its after-commit
+ * Follows one Spring transaction with synchronization for the workers and the outbox. Spring itself still reports a transaction as active during its after-commit
  * callbacks, and does not tell the resources that it commits from those that were merely used during it.
  */
 final class TransactionWatch implements TransactionSynchronization {
-    private static final boolean HAS_JDBC = ClassUtils.isPresent(
+    static final boolean HAS_JDBC = ClassUtils.isPresent(
             "org.springframework.jdbc.datasource.ConnectionHolder", TransactionWatch.class.getClassLoader());
 
     private final List<Object> resources =
             List.copyOf(TransactionSynchronizationManager.getResourceMap().values());
-    private final boolean seenFromStart;
+    private final @Nullable TransactionExecution status;
     private final ListenerTransactions.@Nullable Transaction ofListener;
     private final Map<Object, Integer> savepoints = new IdentityHashMap<>(0);
     private final List<Runnable> afterCommit = new ArrayList<>(0);
     private boolean ended;
 
-    private TransactionWatch(boolean seenFromStart) {
-        this.seenFromStart = seenFromStart;
-        ListenerTransactions listener = ListenerTransactions.current();
-        this.ofListener = listener == null ? null : listener.begin(spansListenerMethod());
+    private TransactionWatch(
+            @Nullable TransactionExecution status, ListenerTransactions.@Nullable Transaction ofListener) {
+        this.status = status;
+        this.ofListener = ofListener;
     }
 
-    /** Spring names a declarative transaction after its method. */
-    private static boolean spansListenerMethod() {
-        String name = TransactionSynchronizationManager.getCurrentTransactionName();
-        return name != null
-                && Stream.of(".onElement", ".onDelivery", ".onBatch").anyMatch(name::endsWith);
+    /** @param status null unless the transaction has just begun */
+    static TransactionWatch register(
+            @Nullable TransactionExecution status, ListenerTransactions.@Nullable Transaction ofListener) {
+        TransactionWatch watch = new TransactionWatch(status, ofListener);
+        TransactionSynchronizationManager.registerSynchronization(watch);
+        return watch;
     }
 
     /**
      * Returns the watch of this thread's transaction, and creates it if necessary.
      *
-     * @param beginning whether the transaction has just begun
      * @return null unless a transaction that can write is in progress
      */
-    static @Nullable TransactionWatch current(boolean beginning) {
+    static @Nullable TransactionWatch current() {
         if (!TransactionSynchronizationManager.isSynchronizationActive()
                 || !TransactionSynchronizationManager.isActualTransactionActive()
                 || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
@@ -57,14 +57,13 @@ final class TransactionWatch implements TransactionSynchronization {
                 return watch.ended ? null : watch;
             }
         }
-        TransactionWatch watch = new TransactionWatch(beginning);
-        TransactionSynchronizationManager.registerSynchronization(watch);
-        return watch;
+        ListenerTransactions listener = ListenerTransactions.current();
+        return register(null, listener == null ? null : listener.begin(new Object()));
     }
 
     /** False if the manager is no bean, or if a method has joined a completed transaction from one of its callbacks, which Spring reports as active. */
     boolean isSeenFromStart() {
-        return seenFromStart;
+        return status != null;
     }
 
     /** Whether the transaction commits what is written through this factory of connections. */
@@ -100,10 +99,13 @@ final class TransactionWatch implements TransactionSynchronization {
         }
     }
 
+    /** Checks the connections that {@link TransactionEvents} cannot: those of a manager that is no bean, and those that have joined later, as under JTA. */
     @Override
     public void beforeCommit(boolean readOnly) {
-        if (HAS_JDBC && ofListener != null && ofListener.decidesAnAcknowledgement()) {
-            resources.forEach(AbortedTransactions::refuse);
+        if (HAS_JDBC && ofListener != null) {
+            TransactionSynchronizationManager.getResourceMap().values().stream()
+                    .filter(resource -> status == null || !resources.contains(resource))
+                    .forEach(AbortedTransactions::refuse);
         }
     }
 
@@ -113,16 +115,16 @@ final class TransactionWatch implements TransactionSynchronization {
     }
 
     @Override
-    public void afterCompletion(int status) {
+    public void afterCompletion(int completion) {
         if (ended) {
             return;
         }
         ended = true;
-        if (status == STATUS_COMMITTED) {
+        if (completion == STATUS_COMMITTED) {
             afterCommit.forEach(Runnable::run);
         }
         if (ofListener != null) {
-            ofListener.end(status == STATUS_COMMITTED);
+            ofListener.end(TransactionEvents.outcome(status, completion == STATUS_COMMITTED));
         }
     }
 }

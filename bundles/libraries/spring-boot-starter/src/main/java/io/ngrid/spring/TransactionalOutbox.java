@@ -115,7 +115,7 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
     }
 
     private void inTransaction(Insert insert) {
-        TransactionWatch transaction = TransactionWatch.current(false);
+        TransactionWatch transaction = TransactionWatch.current();
         if (transaction == null || !transaction.isSeenFromStart()) {
             throw new IllegalTransactionStateException("the outbox needs an open transaction that can write, and whose"
                     + " manager is a bean; call it from a @Transactional method of another bean. In a"

@@ -30,22 +30,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.springframework.aop.framework.Advised;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** No element is acknowledged before its listener's transaction has committed. Each element has one attempt. */
+/** No element is acknowledged if a transaction of its listener has failed unnoticed. Each element has one attempt. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ListenerTransactionTest {
     /** A bean whose method is a transaction. */
@@ -279,6 +282,65 @@ class ListenerTransactionTest {
         assertThat(withoutTransaction(
                         delivery -> transactions.executeWithoutResult(TransactionStatus::setRollbackOnly)))
                 .isEmpty();
+    }
+
+    @Test
+    void aRollbackThatReachesTheApplicationAsAnExceptionIsItsDecision() {
+        Runnable doomed = () -> transactions.executeWithoutResult(
+                outer -> transactions.executeWithoutResult(TransactionStatus::setRollbackOnly));
+
+        assertThat(withoutTransaction(delivery -> seen.add(catchThrowable(doomed::run))))
+                .isEmpty();
+        assertThat(seen).singleElement().isInstanceOf(UnexpectedRollbackException.class);
+        assertThat(withoutTransaction(delivery -> doomed.run())).hasSize(1);
+        createQueues();
+        assertThat(inTransaction(delivery -> transactions.executeWithoutResult(TransactionStatus::setRollbackOnly)))
+                .singleElement()
+                .asString()
+                .contains("rollback-only");
+    }
+
+    @Test
+    void theNameOfATransactionIsIrrelevant() {
+        TransactionTemplate named = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+        named.setName("Shipper.onElement");
+
+        assertThat(withoutTransaction(delivery -> named.executeWithoutResult(TransactionStatus::setRollbackOnly)))
+                .isEmpty();
+    }
+
+    @Test
+    void aBeanBehindALambdaKeepsItsRules() {
+        QueueListener<String> bean = bean(context, new Handler(delivery -> rollBackSilently()));
+
+        assertThat(withoutTransaction(bean::onDelivery)).hasSize(1);
+    }
+
+    private QueueListener<String> intercepted(MethodInterceptor outer, Consumer<Delivery<String>> body) {
+        QueueListener<String> bean = bean(context, new Handler(body));
+        ((Advised) bean).addAdvice(0, outer);
+        return bean;
+    }
+
+    @Test
+    void anInterceptorCanRepeatTheListenersTransactionOrHandleItsFailure() {
+        Consumer<Delivery<String>> failingOnce = delivery -> {
+            delivery.addToAck(output.offering("run " + seen.size()));
+            seen.add("run");
+            if (seen.size() == 1) {
+                rollBackSilently();
+                throw new IllegalStateException("busy");
+            }
+        };
+        assertThat(run(intercepted(ListenerProxyTest.RETRY, failingOnce), "a")).isEmpty();
+
+        Consumer<Delivery<String>> failing = delivery -> {
+            delivery.ack();
+            throw new IllegalStateException("busy");
+        };
+        assertThat(run(intercepted(ListenerProxyTest.fallback(output), failing), "b"))
+                .isEmpty();
+        assertThat(output).containsExactly("run 1", "fallback");
     }
 
     @Test

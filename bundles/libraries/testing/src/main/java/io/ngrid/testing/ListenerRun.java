@@ -11,6 +11,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.Schedule;
 import io.ngrid.api.consumer.BatchLimits;
+import io.ngrid.api.consumer.ListenerProxies;
 import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
@@ -77,10 +78,12 @@ final class ListenerRun<E> {
     }
 
     private QueueListener<E> observed() {
-        if (listener instanceof BatchListener<E> batches) {
+        QueueListener<E> handler =
+                ListenerProxies.resolve(listener, listener.getClass().getName());
+        if (handler instanceof BatchListener<E> batches) {
             return (BatchListener<E>) batch -> observe(batch, batches);
         }
-        return (DeliveryListener<E>) delivery -> observe(List.of(delivery), one -> listener.onDelivery(delivery));
+        return (DeliveryListener<E>) delivery -> observe(List.of(delivery), one -> handler.onDelivery(delivery));
     }
 
     private void observe(List<Delivery<E>> batch, BatchListener<E> call) throws Exception {

@@ -1,0 +1,54 @@
+package io.ngrid.api.consumer;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The runs of a listener's method within one call of its proxy, as a framework reports them. An interceptor can repeat the method or catch
+ * its exception, which the worker would not notice. Thread-safe.
+ *
+ * @since 1.13
+ */
+public final class ListenerRuns {
+    private final List<? extends TrackingDelivery<?>> deliveries;
+    private final ListenerTransactions transactions;
+    private final boolean outsideTransactions;
+
+    /** They restore the state before the first run. Guarded by this. */
+    private @Nullable List<Runnable> resets;
+
+    private ListenerRuns(List<? extends TrackingDelivery<?>> deliveries) {
+        this.deliveries = deliveries;
+        this.transactions = deliveries.getFirst().transactions();
+        this.outsideTransactions = !transactions.isOpen();
+    }
+
+    /**
+     * Reports that the current thread has called a listener's proxy, and that no interceptor has run yet.
+     *
+     * @return null outside a worker's call
+     */
+    public static @Nullable ListenerRuns enterProxy() {
+        List<? extends TrackingDelivery<?>> deliveries = TrackingDelivery.ofCurrentCall();
+        return deliveries == null ? null : new ListenerRuns(deliveries);
+    }
+
+    /** Reports that the method begins, which discards the parts of an earlier run. */
+    public synchronized void begin() {
+        if (resets == null) {
+            resets = deliveries.stream().map(TrackingDelivery::checkpoint).toList();
+        } else {
+            discard();
+        }
+        if (outsideTransactions) {
+            transactions.beginRun(this);
+        }
+    }
+
+    /** Discards the parts of the latest run, because it has failed. */
+    public synchronized void discard() {
+        if (resets != null) {
+            resets.forEach(Runnable::run);
+        }
+    }
+}
