@@ -4,6 +4,8 @@ import io.ngrid.api.NGridNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,35 @@ public final class Outboxes {
 
     private static final List<Running> RUNNING = new CopyOnWriteArrayList<>();
 
+    private static final Set<UUID> TEST_CLUSTERS = ConcurrentHashMap.newKeySet();
+
     private Outboxes() {}
+
+    /**
+     * Lets every table serve the cluster of a test node, which is new in each test, while the database is often kept.
+     *
+     * @param cluster its ID
+     * @param running false when the node closes
+     * @since 1.13
+     */
+    public static void setTestCluster(UUID cluster, boolean running) {
+        if (running) {
+            TEST_CLUSTERS.add(cluster);
+        } else {
+            TEST_CLUSTERS.remove(cluster);
+        }
+    }
+
+    /**
+     * Tells whether a cluster is that of a running test node.
+     *
+     * @param cluster its ID
+     * @return whether every table serves it
+     * @since 1.13
+     */
+    public static boolean isTestCluster(UUID cluster) {
+        return TEST_CLUSTERS.contains(cluster);
+    }
 
     /**
      * Registers an outbox.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the rows of one cluster, because applications with different clusters can share a database. A row has the ID of the cluster for which
  * it was inserted. A restore or a forced recovery changes that ID but keeps the maps, so a map entry lists all IDs that the cluster has had.
- * A node that has not joined a cluster yet inserts rows without an ID, which any cluster relays.
+ * Any cluster that the table serves relays a row without an ID, which 1.12.0 inserted before its node had joined.
  *
  * @param current the cluster's ID when the condition was built
  * @param condition an SQL condition on the row {@code o}

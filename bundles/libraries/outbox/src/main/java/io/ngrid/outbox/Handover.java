@@ -2,9 +2,7 @@ package io.ngrid.outbox;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
-import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
-import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
@@ -13,7 +11,6 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.api.Versioned;
-import io.ngrid.api.consumer.Outboxes;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A map entry names the rows of the last batch. A relay reads it, deletes those rows, and selects others. It then offers these and replaces
  * the entry in one atomic operation, on the condition that the entry is unchanged. So every row that has been sent is either deleted or named by
- * the entry, however long a process, the database or the cluster was away.
+ * the entry, however long a process, the database or the cluster was away. Before that operation, the deletion and the selected rows are made
+ * durable, because the database could otherwise lose them in a crash or a failover.
  */
 final class Handover {
     /** What became of a selection. */
@@ -53,36 +51,30 @@ final class Handover {
         DESTINATION
     }
 
-    private static final long UNKNOWN_VERSION = -1;
-
     private final NGridNode node;
     private final OutboxTable table;
+    private final Admission admission;
     private final PendingCreations creations;
 
     private @Nullable DistributedMap<String, byte[]> batches;
-    private volatile @Nullable Long identity;
-    private long deletedVersion = UNKNOWN_VERSION;
+    private @Nullable Long identity;
     private @Nullable ClusterRows ownRows;
 
-    Handover(NGridNode node, OutboxTable table, PendingCreations creations) {
+    Handover(NGridNode node, OutboxTable table, Admission admission, PendingCreations creations) {
         this.node = node;
         this.table = table;
+        this.admission = admission;
         this.creations = creations;
     }
 
-    /** Null until the table has been read. Any thread can call it. */
-    @Nullable
-    Long knownIdentity() {
-        return identity;
-    }
-
-    long identity() throws SQLException {
-        Long known = identity;
-        if (known == null) {
-            known = table.identity();
-            identity = known;
+    /** Returns the identity of the table, and throws unless that serves the cluster. */
+    long admit() throws SQLException {
+        if (identity == null
+                || !identity.equals(admission.servingTable(node.clusterId().orElse(null)))) {
+            identity = admission.check();
+            var _ = ownRows(); // a backup from now on has the ID that the rows get
         }
-        return known;
+        return identity;
     }
 
     /** Null until the relay has reached the cluster. */
@@ -103,46 +95,52 @@ final class Handover {
     void reset() {
         batches = null;
         ownRows = null;
-        deletedVersion = UNKNOWN_VERSION;
+        identity = null;
+        table.reset();
     }
 
     /** Throws if the database or the cluster is unavailable, in which case the batch may have been sent. */
     Result send(Selection selection) throws SQLException {
-        long tableIdentity = identity();
-        String key = Long.toString(tableIdentity);
+        long tableIdentity = admit();
+        String key = OutboxMap.key(tableIdentity);
         Selection own = selection.within(ownRows());
         Versioned<byte[]> last = batches().getVersioned(key);
-        List<Row> rows = table.deleteAndSelect(
-                SentBatch.decode(last.value()), last.version() == deletedVersion, own, tableIdentity);
+        List<Row> rows = table.deleteAndSelect(SentBatch.decode(last.value()), own, tableIdentity);
         if (rows == null) {
-            identity = null;
             reset();
             return new Conflict();
         }
-        deletedVersion = last.version();
         return rows.isEmpty() ? new Sent(rows) : offer(rows, key, last.version());
     }
 
     /** Only keeps the table tidy, since the next relay would delete these rows too. */
     void deleteSent() throws SQLException {
-        table.delete(SentBatch.decode(batches().get(Long.toString(identity()))));
+        table.delete(SentBatch.decode(batches().get(OutboxMap.key(admit()))));
     }
 
-    private Result offer(List<Row> selected, String key, long version) {
+    private Result offer(List<Row> selected, String key, long version) throws SQLException {
         List<AtomicPart> parts = new ArrayList<>(selected.size() + 2);
+        List<Row> rows = new ArrayList<>(selected.size());
         for (Row row : selected) {
+            if (row.isGrant()) { // one that the cluster did not need
+                table.delete(SentBatch.of(List.of(row)));
+                continue;
+            }
             try {
                 var _ = Selection.literal(row.destination()); // a refusal may put it into a query
-                creations.complete(row.destination());
+                creations.complete(row.destination(), () -> batches().expecting(key, Long.MAX_VALUE));
                 parts.add(RowContent.decode(row.destination(), row.content()));
+                rows.add(row);
             } catch (RuntimeException e) {
-                if (parts.isEmpty()) {
+                if (rows.isEmpty()) {
                     return refused(List.of(row), e);
                 }
                 break; // the next batch starts with this row
             }
         }
-        List<Row> rows = selected.subList(0, parts.size());
+        if (rows.isEmpty() || !table.makeDurable()) {
+            return new Conflict();
+        }
         parts.add(batches().expecting(key, version));
         parts.add(batches().putting(key, SentBatch.encode(rows)));
         AtomicResult result;
@@ -185,11 +183,7 @@ final class Handover {
 
     private DistributedMap<String, byte[]> batches() {
         if (batches == null) {
-            if (node.mapSettings(Outboxes.MAP).isEmpty()) { // a handle would not create a map that has been deleted
-                node.createMap(MapSettings.of(
-                        Outboxes.MAP, Codecs.string().name(), Codecs.bytes().name()));
-            }
-            batches = node.map(Outboxes.MAP, Codecs.string(), Codecs.bytes());
+            batches = OutboxMap.open(node);
         }
         return batches;
     }

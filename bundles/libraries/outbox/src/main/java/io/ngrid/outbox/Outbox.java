@@ -4,6 +4,8 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.NoQuorumException;
+import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.TraceHook;
@@ -14,6 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -34,22 +40,26 @@ import javax.sql.DataSource;
  * @since 1.12
  */
 public final class Outbox implements AutoCloseable {
+    private static final long CLUSTER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final NGridNode node;
-    private final PendingCreations creations;
     private final RelayThread relay;
+
+    /** Whether a call has used the table of another relay. The first statement of each call would then often be in vain. */
+    private volatile boolean isRouted;
 
     private Outbox(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
         this.node = node;
-        this.creations = new PendingCreations(node);
-        this.relay = new RelayThread(node, new OutboxTable(dataSource), creations, ready);
+        this.relay = new RelayThread(node, dataSource, ready);
     }
 
     /**
-     * Starts a relay. Neither the database nor a quorum has to be available.
+     * Starts a relay, and waits at most 10 seconds for its first contact with the database. Neither the database nor a quorum has to be available.
      *
      * @param node the node whose cluster receives the elements
      * @param dataSource gives the relay its own connections to the database and schema of the application's connections
      * @return the outbox, which the application closes before the node and the data source
+     * @throws io.ngrid.api.ConfigurationException if the database is not PostgreSQL, MySQL, MariaDB or H2
      */
     public static Outbox start(NGridNode node, DataSource dataSource) {
         return start(node, dataSource, () -> true);
@@ -87,7 +97,7 @@ public final class Outbox implements AutoCloseable {
     }
 
     /**
-     * Offers an element if the connection's transaction commits. Needs no quorum.
+     * Offers an element if the connection's transaction commits. Needs no quorum, once the node has joined its cluster.
      *
      * @param connection a connection with an open transaction, which this method neither commits nor closes
      * @param queue the queue
@@ -95,7 +105,10 @@ public final class Outbox implements AutoCloseable {
      * @param options its options; the delay and the time to live start when the element enters the queue
      * @param <E> the type of the elements
      * @throws SQLException if the row cannot be inserted
-     * @throws IllegalStateException if the connection is in auto-commit mode
+     * @throws IllegalStateException if the connection is in auto-commit mode, or if neither this outbox nor another running one of this process
+     *     relays its table
+     * @throws io.ngrid.api.ConfigurationException if the table serves only other clusters; the message has the statement that admits this one
+     * @throws NoQuorumException if the node has never joined a cluster, and does not within 10 seconds
      * @throws IllegalArgumentException if the element and its options exceed 8,000,000 bytes, or if it would expire during its delay
      */
     public <E> void offer(Connection connection, DistributedQueue<E> queue, E element, OfferOptions options)
@@ -151,19 +164,39 @@ public final class Outbox implements AutoCloseable {
             throw new IllegalStateException("the outbox needs an open transaction, but the connection is in auto-commit"
                     + " mode; call setAutoCommit(false) before the writes that the element belongs to");
         }
+        UUID cluster = node.clusterId().orElseGet(this::awaitCluster);
         AtomicPart.OfferWithOptions offer = (AtomicPart.OfferWithOptions) encoder.get();
         requireDeliverable(offer.options());
-        creations.addIfUnconfirmed(offer.queue(), encoder);
         TraceHook hook = Tracing.hook();
         if (hook == null) {
-            insertRow(connection, offer, offer.options());
+            insertRow(connection, cluster, offer, offer.options());
         } else {
             insertTraced(
                     connection,
+                    cluster,
                     offer,
                     hook.send(offer.queue(), List.of(offer.options().headers())));
         }
-        relay.expectCommit();
+    }
+
+    /** A node learns the ID from its files, however long that takes, or else when it joins. */
+    private UUID awaitCluster() {
+        long limit = TimeUnit.SECONDS.toNanos(Admission.WAIT_SECONDS);
+        for (long since = System.nanoTime(); ; LockSupport.parkNanos(CLUSTER_POLL_NANOS)) {
+            NodeState state = node.state();
+            Optional<UUID> cluster = node.clusterId();
+            if (cluster.isPresent()) {
+                return cluster.get();
+            } else if (state == NodeState.STARTING) {
+                since = System.nanoTime();
+            }
+            if (System.nanoTime() - since >= limit
+                    || state == NodeState.CLOSED
+                    || Thread.currentThread().isInterrupted()) {
+                throw new NoQuorumException("not executed: the outbox cannot assign a row to a cluster before node "
+                        + node.id() + " has joined one: " + node.reason());
+            }
+        }
     }
 
     /** The cluster would refuse these options only after the commit, when the caller can no longer react. */
@@ -175,15 +208,32 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    private void insertRow(Connection connection, AtomicPart.OfferWithOptions offer, OfferOptions options)
+    private void insertRow(Connection connection, UUID cluster, AtomicPart.OfferWithOptions offer, OfferOptions options)
             throws SQLException {
-        OutboxTable.insert(connection, node.clusterId().orElse(null), offer.queue(), offer.element(), options);
+        NewRow row = new NewRow(
+                cluster,
+                offer.queue(),
+                options.orderingKey().orElse(null),
+                RowContent.encode(offer.element(), options));
+        RelayThread sender = relay;
+        Long table = isRouted ? null : relay.admission().servingTable(cluster);
+        if (table == null || !row.insertInto(connection, table)) {
+            Relays.Target target = Relays.find(connection, relay, cluster);
+            row.insert(connection, target.isConfirmed());
+            sender = target.relay();
+            if (!sender.equals(relay)) {
+                isRouted = true;
+            }
+        }
+        sender.creations().addIfUnconfirmed(offer);
+        sender.expectCommit();
     }
 
-    private void insertTraced(Connection connection, AtomicPart.OfferWithOptions offer, TraceHook.Span span)
+    private void insertTraced(
+            Connection connection, UUID cluster, AtomicPart.OfferWithOptions offer, TraceHook.Span span)
             throws SQLException {
         try {
-            insertRow(connection, offer, withHeaders(offer.options(), span));
+            insertRow(connection, cluster, offer, withHeaders(offer.options(), span));
         } catch (SQLException | RuntimeException e) {
             span.fail(e);
             throw e;

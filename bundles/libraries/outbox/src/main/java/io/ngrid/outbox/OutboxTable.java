@@ -1,28 +1,19 @@
 package io.ngrid.outbox;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.ngrid.api.OfferOptions;
-import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The statements on the two tables. Each of the relay's statements commits by itself, so a stalled process holds no lock. */
+/** The relay's statements on the rows. Confined to its thread. */
 final class OutboxTable {
     /** The most bytes of a batch, unless it has only one row. */
     private static final int MAX_BATCH_BYTES = 1 << 20;
@@ -35,8 +26,6 @@ final class OutboxTable {
 
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String QUERY_CANCELED = "57014";
-
-    private static final String SELECT_IDENTITY = "SELECT id FROM ngrid_outbox_id";
 
     /**
      * The table's content at one time.
@@ -53,66 +42,17 @@ final class OutboxTable {
     }
 
     private final DataSource dataSource;
+    private @Nullable SentBatch deleted;
+    private boolean isDeletionConfirmed;
+    private boolean showsOnlyStoredCommits;
 
     OutboxTable(DataSource dataSource) {
         this.dataSource = dataSource;
     }
 
-    static void insert(
-            Connection connection, @Nullable UUID cluster, String destination, byte[] element, OfferOptions options)
-            throws SQLException {
-        byte[] content = RowContent.encode(element, options);
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO ngrid_outbox (token, destination, key_hash, content, created_at, cluster_id)"
-                        + " VALUES (?, ?, ?, ?, ?, ?)")) {
-            insert.setLong(1, ThreadLocalRandom.current().nextLong());
-            insert.setString(2, destination);
-            if (options.orderingKey().isPresent()) {
-                // A collision only makes one key wait for a refused row of another.
-                byte[] key = (destination + ' ' + options.orderingKey().get()).getBytes(UTF_8);
-                insert.setLong(3, UUID.nameUUIDFromBytes(key).getLeastSignificantBits());
-            } else {
-                insert.setNull(3, Types.BIGINT);
-            }
-            insert.setBytes(4, content);
-            insert.setLong(5, System.currentTimeMillis());
-            insert.setString(6, Objects.toString(cluster, null));
-            insert.executeUpdate();
-        }
-    }
-
-    /** Returns the random number that tells this table from others with the same cluster. The first relay chooses it. */
-    long identity() throws SQLException {
-        try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            Long identity = firstLong(connection, SELECT_IDENTITY);
-            if (identity != null) {
-                return identity;
-            }
-            long chosen = new SecureRandom().nextLong();
-            try {
-                connection
-                        .statement()
-                        .executeUpdate("INSERT INTO ngrid_outbox_id (only_row, id) VALUES (1, " + chosen + ")");
-                return chosen;
-            } catch (SQLException e) {
-                Long ofAnotherRelay = firstLong(connection, SELECT_IDENTITY);
-                if (ofAnotherRelay == null) {
-                    throw e;
-                }
-                return ofAnotherRelay;
-            }
-        }
-    }
-
     boolean hasRows() throws SQLException {
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            return firstLong(connection, "SELECT MIN(id) FROM ngrid_outbox") != null;
-        }
-    }
-
-    private static @Nullable Long firstLong(RelayConnection connection, String query) throws SQLException {
-        try (ResultSet result = connection.statement().executeQuery(query)) {
-            return result.next() ? result.getObject(1, Long.class) : null;
+            return connection.number("SELECT MIN(id) FROM ngrid_outbox") != null;
         }
     }
 
@@ -122,10 +62,8 @@ final class OutboxTable {
                 ? "1 = 0"
                 : "NOT " + own.condition() + " AND o.created_at < " + (System.currentTimeMillis() - ABSENT_MILLIS);
         try (RelayConnection connection = RelayConnection.open(dataSource);
-                ResultSet result = connection
-                        .statement()
-                        .executeQuery("SELECT COUNT(*), MIN(created_at), COUNT(retry_at), MIN(CASE WHEN " + isLeft
-                                + " THEN cluster_id END) FROM ngrid_outbox o")) {
+                ResultSet result = connection.query("SELECT COUNT(*), MIN(created_at), COUNT(retry_at), MIN(CASE WHEN "
+                        + isLeft + " THEN cluster_id END) FROM ngrid_outbox o WHERE o.destination <> ''")) {
             result.next();
             return new Totals(result.getLong(1), result.getLong(2), result.getLong(3), result.getString(4));
         }
@@ -137,15 +75,16 @@ final class OutboxTable {
         }
     }
 
-    private static void delete(RelayConnection connection, SentBatch sent) throws SQLException {
-        if (!sent.ids().isEmpty()) {
-            // Only MariaDB executes these comments. It would otherwise scan a small table, and wait for every open
-            // transaction with a row in it.
-            connection
-                    .statement()
-                    .executeUpdate("DELETE /*! ngrid_outbox */ FROM ngrid_outbox /*! FORCE INDEX (PRIMARY) */ WHERE "
-                            + matching(sent.ids(), sent.tokens()));
+    /** Returns whether this statement has deleted a row, and so has had a commit to confirm. */
+    static boolean delete(RelayConnection connection, SentBatch sent) throws SQLException {
+        if (sent.ids().isEmpty()) {
+            return false;
         }
+        // MySQL accepts an index hint only in its form for several tables.
+        String target = connection.dialect() == Dialect.MYSQL ? "ngrid_outbox " : "";
+        return connection.update("DELETE " + target + "FROM ngrid_outbox"
+                        + connection.dialect().using("PRIMARY") + " WHERE " + matching(sent.ids(), sent.tokens()))
+                > 0;
     }
 
     private static String matching(List<Long> ids, List<Long> tokens) {
@@ -156,16 +95,16 @@ final class OutboxTable {
      * Deletes the rows that have been sent, and then reads the next batch. One statement chooses its rows, so the batch never lacks a row that
      * was committed before one that it contains.
      *
-     * @param isDeleted whether this relay has deleted those rows before
      * @return null if the table has another identity, or if another session has deleted one of the rows meanwhile
      */
     @Nullable
-    List<Row> deleteAndSelect(SentBatch sent, boolean isDeleted, Selection selection, long identity)
-            throws SQLException {
+    List<Row> deleteAndSelect(SentBatch sent, Selection selection, long identity) throws SQLException {
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            if (!isDeleted) {
-                delete(connection, sent);
+            if (!sent.equals(deleted)) {
+                isDeletionConfirmed = delete(connection, sent);
+                deleted = sent;
             }
+            showsOnlyStoredCommits = connection.dialect().showsOnlyStoredCommits();
             List<Row> rows = select(connection, sent, selection, identity);
             return rows == null ? null : withLargeContents(connection, rows);
         } catch (SQLException e) {
@@ -176,6 +115,32 @@ final class OutboxTable {
         }
     }
 
+    /**
+     * Ensures that no crash or failover can undo the last deletion, or the rows that were selected after it. A deletion that has found no rows
+     * proves nothing, because it may have seen one whose commit was never confirmed.
+     *
+     * @return false if the selection is outdated
+     */
+    boolean makeDurable() throws SQLException {
+        if (isDeletionConfirmed && showsOnlyStoredCommits) {
+            return true;
+        }
+        try (RelayConnection connection = RelayConnection.open(dataSource)) {
+            new Barrier(connection).pass();
+            // A failover since the first deletion would have brought the rows back.
+            if (!isDeletionConfirmed && deleted != null && delete(connection, deleted)) {
+                return false;
+            }
+            isDeletionConfirmed = true;
+            return true;
+        }
+    }
+
+    /** Must follow each exception, because the database may have lost a deletion. */
+    void reset() {
+        deleted = null;
+    }
+
     /** The content of a large row is empty. */
     private static @Nullable List<Row> select(
             RelayConnection connection, SentBatch sent, Selection selection, long identity) throws SQLException {
@@ -183,12 +148,12 @@ final class OutboxTable {
         String remaining = matching(sent.ids().subList(0, probed), sent.tokens().subList(0, probed));
         String query = "SELECT o.id, o.token, o.destination, o.attempts,"
                 + " CASE WHEN OCTET_LENGTH(o.content) <= " + INLINE_BYTES + " THEN o.content END,"
-                + " OCTET_LENGTH(o.content), (" + SELECT_IDENTITY + "),"
-                + " (SELECT COUNT(*) FROM ngrid_outbox WHERE " + remaining + ") FROM ngrid_outbox o WHERE "
-                + selection.condition() + " ORDER BY " + selection.order() + " LIMIT " + selection.limit();
+                + " OCTET_LENGTH(o.content), (" + TableIdentity.SELECT + "),"
+                + " (SELECT COUNT(*) FROM ngrid_outbox WHERE " + remaining + ") "
+                + selection.clauses(connection.dialect());
         List<Row> rows = new ArrayList<>();
         long bytes = 0;
-        try (ResultSet result = connection.statement().executeQuery(query)) {
+        try (ResultSet result = connection.query(query)) {
             while (result.next()) {
                 bytes += result.getLong(6);
                 if (result.getLong(7) != identity) {
@@ -222,9 +187,8 @@ final class OutboxTable {
             return rows;
         }
         Map<Long, byte[]> byToken = new HashMap<>();
-        try (ResultSet result = connection
-                .statement()
-                .executeQuery("SELECT token, content FROM ngrid_outbox WHERE id IN " + list(large))) {
+        try (ResultSet result =
+                connection.query("SELECT token, content FROM ngrid_outbox WHERE id IN " + list(large))) {
             while (result.next()) {
                 byToken.put(result.getLong(1), result.getBytes(2));
             }
@@ -252,15 +216,15 @@ final class OutboxTable {
 
     /** An operator who deletes the row holds its lock until the commit, for which the other rows must not wait. */
     private boolean update(Row row, String reason, String assignments) throws SQLException {
+        // Any character set can store ASCII. Whether a backslash escapes depends on the session, so it is replaced too.
+        String ascii = reason.replaceAll("[^ -~]|\\\\", "?");
+        String text =
+                ascii.substring(0, Math.min(ascii.length(), MAX_ERROR_LENGTH)).replace("'", "''");
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            PreparedStatement update = connection.prepare(
-                    "UPDATE ngrid_outbox SET last_error = ?" + assignments + " WHERE id = ? AND token = ?", 1);
-            // Any character set of the database can store ASCII.
-            String ascii = reason.replaceAll("[^ -~]", "?");
-            update.setString(1, ascii.substring(0, Math.min(ascii.length(), MAX_ERROR_LENGTH)));
-            update.setLong(2, row.id());
-            update.setLong(3, row.token());
-            update.executeUpdate();
+            connection.update(
+                    "UPDATE ngrid_outbox SET last_error = '" + text + "'" + assignments + " WHERE id = " + row.id()
+                            + " AND token = " + row.token(),
+                    1);
             return true;
         } catch (SQLException e) {
             if (e instanceof SQLTimeoutException || QUERY_CANCELED.equals(e.getSQLState())) {

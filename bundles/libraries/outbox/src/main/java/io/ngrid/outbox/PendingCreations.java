@@ -2,41 +2,40 @@ package io.ngrid.outbox;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.NGridNode;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The queues and topics whose handles were used without a quorum. A handle creates its queue and checks its codec on first use, but a row has
- * only a name and bytes, so the relay repeats that use. Thread-safe.
+ * The queues and topics whose handles were used without a quorum. The first step with such a handle's part creates its queue and checks its
+ * codec, but a row has only a name and bytes. So one part is kept for each. Thread-safe.
  */
 final class PendingCreations {
     private final NGridNode node;
-    private final Map<String, Supplier<AtomicPart>> encoders = new ConcurrentHashMap<>();
+    private final Map<String, AtomicPart> parts = new ConcurrentHashMap<>();
 
     PendingCreations(NGridNode node) {
         this.node = node;
     }
 
-    /** @param encoder has just created a part with the handle of that destination */
-    void addIfUnconfirmed(String destination, Supplier<AtomicPart> encoder) {
-        if (!isConfirmed(destination)) {
-            encoders.put(destination, encoder);
+    void addIfUnconfirmed(AtomicPart.OfferWithOptions offer) {
+        if (!node.canServe() || node.queueSettings(offer.queue()).isEmpty()) {
+            // The node recognizes the array. The options could make the step fail for a reason of that one row.
+            parts.put(offer.queue(), new AtomicPart.Offer(offer.queue(), offer.element(), Duration.ZERO));
         }
     }
 
-    /** Throws what the handle throws, for example if the queue has another codec. */
-    void complete(String destination) {
-        Supplier<AtomicPart> encoder = encoders.get(destination);
-        if (encoder != null) {
-            var _ = encoder.get();
-            if (isConfirmed(destination)) {
-                encoders.remove(destination, encoder);
-            }
+    /**
+     * Throws what the handle would, for example if the queue has another codec.
+     *
+     * @param unmet a condition that fails, so that the step offers nothing
+     */
+    void complete(String destination, Supplier<AtomicPart> unmet) {
+        AtomicPart offer = parts.get(destination);
+        if (offer != null) {
+            var _ = node.atomically(unmet.get(), offer);
+            parts.remove(destination, offer);
         }
-    }
-
-    private boolean isConfirmed(String destination) {
-        return node.canServe() && node.queueSettings(destination).isPresent();
     }
 }

@@ -45,6 +45,10 @@ final class Relay {
     private final Map<String, Lane> lanes = new HashMap<>();
     private boolean retriesMayBeDue;
     private long retriesResumeNanos = System.nanoTime();
+
+    /** Each search for a due row continues after this ID, so that retrying all reads the table once. */
+    private long retriedId = Long.MIN_VALUE;
+
     private long nextWarningNanos = System.nanoTime();
 
     Relay(NGridNode node, OutboxTable table, Handover handover) {
@@ -120,14 +124,16 @@ final class Relay {
 
     private boolean retry() throws SQLException {
         long now = System.currentTimeMillis();
-        Handover.Result result = handover.send(Selection.dueRetry(now, now + 2 * MAX_RETRY_MILLIS));
+        Handover.Result result = handover.send(Selection.dueRetry(retriedId, now, now + 2 * MAX_RETRY_MILLIS));
         if (result instanceof Handover.Refused refused) {
+            retriedId = refused.suspects().getFirst().id();
             if (!markRefused(refused.suspects().getFirst(), refused.reason())) {
-                retriesMayBeDue = false; // the next one would be the locked row again
+                retriesMayBeDue = false; // each locked row delays the others by a second
                 retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
             }
         } else if (result instanceof Handover.Sent sent) {
             retriesMayBeDue = !sent.rows().isEmpty();
+            retriedId = retriesMayBeDue ? sent.rows().getFirst().id() : Long.MIN_VALUE;
             for (Row row : sent.rows()) {
                 LOG.info("{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id());
             }

@@ -1,5 +1,6 @@
 package io.ngrid.outbox;
 
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
@@ -7,10 +8,13 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Outboxes;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,10 +38,12 @@ final class RelayThread {
 
     private final NGridNode node;
     private final OutboxTable table;
+    private final Admission admission;
+    private final PendingCreations creations;
     private final Handover handover;
     private final Relay relay;
     private BooleanSupplier ready;
-    private final Thread thread = new Thread(this::run, "ngrid-outbox");
+    private final Thread thread;
 
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean commitExpected = new AtomicBoolean();
@@ -57,18 +63,50 @@ final class RelayThread {
     private long totalsDueNanos = System.nanoTime();
     private @Nullable String reportedCluster;
 
-    RelayThread(NGridNode node, OutboxTable table, PendingCreations creations, BooleanSupplier ready) {
+    RelayThread(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
+        // A DataSource that routes by a thread-local value must lead all threads of the relay to the same table.
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        ThreadFactory factory = Thread.ofPlatform()
+                .name("ngrid-outbox")
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .factory();
+        ThreadFactory withLoader = task -> {
+            Thread created = factory.newThread(task);
+            created.setContextClassLoader(loader);
+            return created;
+        };
         this.ready = ready;
         this.node = node;
-        this.table = table;
-        this.handover = new Handover(node, table, creations);
+        this.table = new OutboxTable(dataSource);
+        this.admission = new Admission(node, dataSource, withLoader);
+        this.creations = new PendingCreations(node);
+        this.handover = new Handover(node, table, admission, creations);
         this.relay = new Relay(node, table, handover);
+        this.thread = withLoader.newThread(this::run);
     }
 
+    /** @throws ConfigurationException if the database is not supported */
     void start() {
-        thread.setDaemon(true);
+        // A supported database has given its location. The relay reports any other failure, and retries.
+        if (admission.checkAsync().join() instanceof ConfigurationException e && admission.location() == null) {
+            throw new ConfigurationException(String.valueOf(e.getMessage()));
+        }
         thread.start();
         Outboxes.add(node, source);
+        Relays.add(this);
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    PendingCreations creations() {
+        return creations;
+    }
+
+    boolean serves(UUID cluster) {
+        return node.clusterId().filter(cluster::equals).isPresent();
     }
 
     void wakeUp() {
@@ -88,6 +126,7 @@ final class RelayThread {
 
     void close() {
         closed = true;
+        Relays.remove(this);
         Outboxes.remove(source);
         LockSupport.unpark(thread);
         try {
@@ -101,7 +140,7 @@ final class RelayThread {
         OutboxTable.Totals current = totals;
         long age = current.rows() == 0 ? 0 : Math.max(0, System.currentTimeMillis() - current.oldestMillis());
         return new Outboxes.Status(
-                handover.knownIdentity(),
+                admission.identity(),
                 current.rows(),
                 age,
                 current.refused(),
@@ -129,6 +168,7 @@ final class RelayThread {
 
     private void pass() throws SQLException {
         updateTotals();
+        var _ = handover.admit();
         if (woken.getAndSet(false) || next != Relay.Next.WHEN_NEEDED || pollFindsRows()) {
             requireQuorum();
             next = relay.sendOrdinary();
@@ -171,7 +211,6 @@ final class RelayThread {
         if (start - totalsDueNanos >= 0) {
             totals = table.totals(handover.knownRows());
             reportAbsent(totals.absentCluster());
-            var _ = handover.identity();
             totalsDueNanos = start + Math.max(MAX_POLL_NANOS, TOTALS_INTERVAL_FACTOR * (System.nanoTime() - start));
             if (totals.refused() > 0) {
                 relay.checkRetries();
@@ -184,7 +223,8 @@ final class RelayThread {
             reportedCluster = cluster;
             LOG.warn(
                     "the outbox table has rows that another cluster has not sent for a minute. If this cluster has replaced"
-                            + " that one, run: UPDATE ngrid_outbox SET cluster_id = NULL WHERE cluster_id = '{}'",
+                            + " that one, run: UPDATE ngrid_outbox SET cluster_id = '{}' WHERE cluster_id = '{}'",
+                    node.clusterId().orElseThrow(),
                     Printable.value(cluster));
         }
     }

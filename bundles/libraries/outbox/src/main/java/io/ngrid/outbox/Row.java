@@ -4,9 +4,13 @@ package io.ngrid.outbox;
  * A committed row of the table.
  *
  * @param token a random number, which tells the row from one that gets its ID after the table was emptied or restored
- * @param destination the qualified name of a queue or topic
+ * @param destination the qualified name of a queue or topic; empty in a {@linkplain TableIdentity#grant grant}
  * @param attempts how often the row itself has been refused
  * @param content see {@link RowContent}
  */
 @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.
-record Row(long id, long token, String destination, int attempts, byte[] content) {}
+record Row(long id, long token, String destination, int attempts, byte[] content) {
+    boolean isGrant() {
+        return destination.isEmpty() && token == 0;
+    }
+}

@@ -7,6 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows that the cluster has received last from a table. It stores them as pairs of 64-bit numbers: an ID and its token. */
 record SentBatch(List<Long> ids, List<Long> tokens) {
+    static SentBatch of(List<Row> rows) {
+        return new SentBatch(
+                rows.stream().map(Row::id).toList(),
+                rows.stream().map(Row::token).toList());
+    }
+
     static byte[] encode(List<Row> rows) {
         ByteBuffer out = ByteBuffer.allocate(rows.size() * 2 * Long.BYTES);
         rows.forEach(row -> out.putLong(row.id()).putLong(row.token()));

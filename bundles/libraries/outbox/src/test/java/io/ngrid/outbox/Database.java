@@ -43,12 +43,16 @@ final class Database implements AutoCloseable {
     }
 
     List<String> column(String query) throws SQLException {
+        return column(query, 1);
+    }
+
+    List<String> column(String query, int number) throws SQLException {
         try (Connection connection = pool.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(query)) {
             List<String> values = new ArrayList<>();
             while (result.next()) {
-                values.add(result.getString(1));
+                values.add(result.getString(number));
             }
             return values;
         }

@@ -1,8 +1,10 @@
 package io.ngrid.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,22 +65,30 @@ class H2OutboxTest extends OutboxContract {
     }
 
     @Test
-    void aCommitNeedsNoQuorumEvenForANewQueueOrTopic(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, 2, NGridNodes::start)) {
-            NGridNode alone = cluster.start(1);
-            Outbox outbox = start(alone, database.pool);
-            DistributedQueue<String> fresh = alone.queue("fresh", Codecs.string());
-            database.commit(connection -> {
-                outbox.offer(connection, fresh, "a");
-                outbox.publish(connection, alone.topic("news", Codecs.string()), "b");
-            });
-            await().until(() -> status().failing() && status().rows() == 2);
+    void anUnsupportedDatabaseFailsTheStart() {
+        assertThatThrownBy(() -> Outbox.start(node, Interception.ofProduct(database.pool, "Oracle")))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("Oracle", "MySQL");
+        assertThat(Outboxes.statuses()).isEmpty();
+    }
 
-            cluster.start(2);
-            awaitRows(0);
-            assertThat(content(fresh)).containsExactly("a");
-            outbox.close();
-        }
+    @Test
+    void theQueryOfABatchReadsOneIndexEntryForEachRow() throws Exception {
+        Outbox inserts = withoutRelay();
+        database.commit(connection -> {
+            for (String number : numbers(2_000)) {
+                inserts.offer(connection, jobs, number, key("same"));
+            }
+        });
+        String clauses = Selection.readyExcept(List.of()).clauses(Dialect.H2);
+
+        String plan = database.column("EXPLAIN ANALYZE SELECT o.id " + clauses).getFirst();
+        assertThat(Pattern.compile("scanCount: (\\d+)")
+                        .matcher(plan)
+                        .results()
+                        .map(each -> Integer.valueOf(each.group(1))))
+                .as(plan)
+                .containsExactly(Selection.MAX_ROWS, 1);
     }
 
     @Test
@@ -144,7 +155,7 @@ class H2OutboxTest extends OutboxContract {
     @Test
     void aDestinationThatIsNoNameNeverReachesAQuery() throws Exception {
         offerAll(withoutRelay(), jobs, List.of("a", "b"));
-        database.execute("UPDATE ngrid_outbox SET destination = 'o''clock' WHERE id = 1");
+        database.execute("UPDATE ngrid_outbox SET destination = 'o''clock' WHERE id = 2");
         var _ = start();
 
         awaitRows(1);

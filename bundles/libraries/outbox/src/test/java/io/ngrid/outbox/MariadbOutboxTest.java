@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
 @Tag("database")
-class MariadbOutboxTest extends ServerContract {
+class MariadbOutboxTest extends InnodbContract {
     MariadbOutboxTest() throws IOException {
         super(DatabaseServer.mariadb(), "mariadb.sql");
     }

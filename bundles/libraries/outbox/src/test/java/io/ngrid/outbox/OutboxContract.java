@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,6 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -69,10 +71,18 @@ abstract class OutboxContract {
 
     @AfterEach
     void close() {
-        started.forEach(Outbox::close);
-        started.clear();
+        closeOutboxes();
         database.close();
         grid.close();
+    }
+
+    void closeOutboxes() {
+        started.forEach(Outbox::close);
+        started.clear();
+    }
+
+    static void assertHasNoRelay(ThrowingCallable call) {
+        assertThatIllegalStateException().isThrownBy(call).withMessageContaining("no relay");
     }
 
     Outbox start() {
@@ -328,7 +338,7 @@ abstract class OutboxContract {
             assertThat(log.linesWith("cannot send the row"))
                     .singleElement()
                     .asString()
-                    .contains("queue=small row=2", "capacity.bytes", "DELETE FROM ngrid_outbox WHERE id = 2");
+                    .contains("queue=small row=3", "capacity.bytes", "DELETE FROM ngrid_outbox WHERE id = 3");
         }
 
         node.changeQueue(settings.with(DeliverySettings.UNSET.withCapacityBytes(100_000L)));
@@ -343,7 +353,7 @@ abstract class OutboxContract {
             for (String element : List.of("a1", "a2", "a3", "b1")) {
                 inserts.offer(connection, jobs, element, key(element.substring(0, 1)));
             }
-            try (var update = connection.prepareStatement("UPDATE ngrid_outbox SET content = ? WHERE id = 2")) {
+            try (var update = connection.prepareStatement("UPDATE ngrid_outbox SET content = ? WHERE id = 3")) {
                 update.setBytes(1, new byte[0]);
                 update.executeUpdate();
             }
@@ -352,12 +362,12 @@ abstract class OutboxContract {
 
         awaitRows(2);
         assertThat(content(jobs)).containsExactly("a1", "b1");
-        assertThat(database.column("SELECT last_error FROM ngrid_outbox WHERE id = 2"))
+        assertThat(database.column("SELECT last_error FROM ngrid_outbox WHERE id = 3"))
                 .singleElement()
                 .asString()
                 .contains("damaged");
 
-        database.execute("DELETE FROM ngrid_outbox WHERE id = 2");
+        database.execute("DELETE FROM ngrid_outbox WHERE id = 3");
         awaitRows(0);
         assertThat(content(jobs)).containsExactly("a1", "b1", "a3");
     }
@@ -383,8 +393,8 @@ abstract class OutboxContract {
     @Test
     void aCrashBeforeTheDeletionRepeatsNothingAfterAnyTime() throws Exception {
         offerAll(withoutRelay(), jobs, numbers(10));
-        Outbox crashing = start(node, Interception.of(database.pool, (method, call) -> {
-            if (method.equals("executeUpdate") && !jobs.isEmpty()) {
+        Outbox crashing = start(node, Interception.of(database.pool, (sql, call) -> {
+            if (sql.contains("DELETE") && !jobs.isEmpty()) {
                 throw new SQLException("the process has ended");
             }
             return call.call();
@@ -406,12 +416,12 @@ abstract class OutboxContract {
     @Test
     void aDeletionThatDoesNotShowRepeatsNothing() throws Exception {
         AtomicBoolean ignored = new AtomicBoolean(true);
-        Outbox outbox = start(
-                node,
-                Interception.of(
-                        database.pool,
-                        (method, call) ->
-                                method.equals("executeUpdate") && ignored.get() && !jobs.isEmpty() ? 0 : call.call()));
+        Outbox outbox = start(node, Interception.of(database.pool, (sql, call) -> {
+            if (!sql.contains("DELETE") || !ignored.get() || jobs.isEmpty()) {
+                return call.call();
+            }
+            return sql.startsWith("BEGIN") ? (Object) false : (Object) 0;
+        }));
         offerAll(outbox, jobs, List.of("a"));
         await().until(() -> status().failing());
         ignored.set(false);
@@ -427,7 +437,7 @@ abstract class OutboxContract {
         database.execute("UPDATE ngrid_outbox SET content = SUBSTRING(content, 1, 3)");
         try (Connection operator = database.begin();
                 var statement = operator.createStatement()) {
-            statement.executeUpdate("DELETE FROM ngrid_outbox WHERE id = 1");
+            statement.executeUpdate("DELETE FROM ngrid_outbox WHERE id = 2");
             offerAll(start(), jobs, List.of("a"));
 
             await().until(() -> jobs.size() == 1);
@@ -524,6 +534,71 @@ abstract class OutboxContract {
         }
         awaitRows(0);
         assertThat(content(jobs)).isEqualTo(numbers(3));
+    }
+
+    @Test
+    void aCallNeedsARelayForTheTableOfItsConnection() throws Exception {
+        Outbox outbox = start();
+        try (Database tenant = createDatabase()) {
+            tenant.createTables();
+            tenant.commit(connection -> assertHasNoRelay(() -> outbox.offer(connection, jobs, "never relayed")));
+
+            AtomicBoolean ready = new AtomicBoolean();
+            try (Outbox _ = Outbox.start(node, tenant.pool, ready::get)) {
+                tenant.commit(connection -> outbox.offer(connection, jobs, "routed"));
+                ready.set(true);
+                await().until(() -> tenant.rows() == 0);
+            }
+            tenant.commit(connection -> assertHasNoRelay(() -> outbox.offer(connection, jobs, "no longer relayed")));
+
+            try (TestNode other = TestNode.start();
+                    Outbox _ = Outbox.start(other.node(), tenant.pool)) {
+                tenant.commit(connection -> assertHasNoRelay(() -> outbox.offer(connection, jobs, "other cluster")));
+            }
+            assertThat(tenant.rows()).isZero();
+        }
+        offerAll(outbox, jobs, List.of("own"));
+        awaitRows(0);
+        assertThat(content(jobs)).containsExactly("routed", "own");
+    }
+
+    /** The call holds the only connection, so the relay cannot look at the tables first. */
+    @Test
+    void aCallWorksRightAfterTheTablesWereCreatedOrEmptied() throws Exception {
+        try (Database single = createDatabase()) {
+            single.pool.setMaximumPoolSize(1);
+            Outbox outbox = start(node, single.pool);
+            single.createTables();
+            for (String number : numbers(3)) {
+                single.commit(connection -> outbox.offer(connection, jobs, number));
+                await().until(() -> jobs.contains(number) && single.rows() == 0);
+                single.execute("TRUNCATE TABLE ngrid_outbox");
+                single.execute("TRUNCATE TABLE ngrid_outbox_id");
+            }
+            assertThat(content(jobs)).isEqualTo(numbers(3));
+            outbox.close();
+        }
+    }
+
+    @Test
+    void theStatementThatAdmitsAClusterLeavesNoRow() throws Exception {
+        var _ = start();
+        database.execute(TableIdentity.grant(node.clusterId().orElseThrow()));
+
+        awaitRows(0);
+        assertThat(jobs).isEmpty();
+    }
+
+    @Test
+    void aTableThatOnlyHasAnIdentityCountsAsUnusedOnce() throws Exception {
+        UUID cluster = node.clusterId().orElseThrow();
+        try (RelayConnection connection = RelayConnection.open(database.pool)) {
+            assertThat(TableIdentity.grantIfUnused(connection, cluster)).isTrue();
+            assertThat(TableIdentity.grantIfUnused(connection, cluster)).isFalse();
+            assertThat(TableIdentity.hasRowOf(connection, cluster)).isTrue();
+            assertThat(TableIdentity.hasRowOf(connection, UUID.randomUUID())).isFalse();
+        }
+        assertThat(database.rows()).isOne();
     }
 
     @Test

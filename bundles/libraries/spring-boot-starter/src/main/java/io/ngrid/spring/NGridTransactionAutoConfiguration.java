@@ -1,6 +1,5 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,8 +13,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
  * Connects the workers and the outbox to Spring's transactions.
@@ -50,21 +47,7 @@ public final class NGridTransactionAutoConfiguration {
         @ConditionalOnMissingBean
         @DependsOnDatabaseInitialization
         TransactionalOutbox ngridOutbox(NGridNode node, DataSource dataSource) {
-            if (isRouting(dataSource)) {
-                throw new ConfigurationException("the DataSource routes between databases, but the outbox would read"
-                        + " only its default one, and leave the rows of the others. If all writes go to the default one,"
-                        + " declare a TransactionalOutbox bean for this DataSource. Otherwise also start an Outbox for"
-                        + " each other database");
-            }
             return new TransactionalOutbox(node, dataSource);
-        }
-
-        private static boolean isRouting(DataSource dataSource) {
-            DataSource target = dataSource;
-            while (target instanceof DelegatingDataSource wrapper) {
-                target = wrapper.getTargetDataSource();
-            }
-            return target instanceof AbstractRoutingDataSource;
         }
     }
 }

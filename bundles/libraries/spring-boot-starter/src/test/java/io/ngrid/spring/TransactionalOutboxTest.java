@@ -13,6 +13,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.metrics.Exposition;
+import io.ngrid.outbox.Outbox;
 import io.ngrid.spring.DatabaseApplication.Sale;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -29,6 +30,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -193,18 +195,35 @@ class TransactionalOutboxTest {
     }
 
     static class Routing {
+        /** The wrapper hides the router, as one that logs SQL does. */
         @Bean
         DataSource dataSource() {
             IsolationLevelDataSourceRouter router = new IsolationLevelDataSourceRouter();
-            router.setTargetDataSources(Map.of());
-            router.setDefaultTargetDataSource(database("default"));
-            return router;
+            router.setTargetDataSources(Map.of("ISOLATION_SERIALIZABLE", withTables("second")));
+            router.setDefaultTargetDataSource(withTables("first"));
+            router.afterPropertiesSet();
+            return new LazyConnectionDataSourceProxy(router);
+        }
+
+        static DataSource withTables(String name) {
+            return database(name + ";DB_CLOSE_DELAY=-1;INIT=RUNSCRIPT FROM 'classpath:io/ngrid/outbox/h2.sql'");
         }
     }
 
     @Test
-    void refusesADataSourceWithSeveralDatabases() {
-        assertThatThrownBy(() -> run("", Routing.class)).rootCause().hasMessageContaining("routes between databases");
+    void aRoutedCallNeedsARelayForItsDatabase() {
+        run("", Routing.class);
+        TransactionTemplate routed = new TransactionTemplate(transactions.getTransactionManager());
+        routed.setIsolationLevel(TransactionTemplate.ISOLATION_SERIALIZABLE);
+        transactions.executeWithoutResult(status -> outbox.offer(jobs, "first"));
+        assertThatThrownBy(() -> routed.executeWithoutResult(status -> outbox.offer(jobs, "refused")))
+                .hasMessageContaining("no relay");
+
+        try (Outbox _ = Outbox.start(context.getBean(NGridNode.class), Routing.withTables("second"))) {
+            routed.executeWithoutResult(status -> outbox.offer(jobs, "second"));
+            await().until(() -> jobs.size() == 2);
+        }
+        assertThat(jobs).containsExactlyInAnyOrder("first", "second");
     }
 
     private static DataSource database(String name) {

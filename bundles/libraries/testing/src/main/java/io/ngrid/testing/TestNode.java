@@ -16,6 +16,7 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.api.consumer.Consumption;
 import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.node.schedule.Definition;
 import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.settings.NodeSettings;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,7 @@ public final class TestNode implements AutoCloseable {
     /** JUnit can close the node while the thread of a test that has timed out still restarts it. */
     private final Object lifecycle = new Object();
 
+    private final UUID cluster;
     private volatile Incarnation current;
     private volatile Duration runTimeout = Duration.ofMinutes(1);
     private volatile boolean closed;
@@ -74,6 +77,8 @@ public final class TestNode implements AutoCloseable {
         node = Reopening.node(() -> current.node(), new EntryOwner(held, ""));
         // No lease would expire in the grace period after the election [Q8].
         current.advance(current.state().expiry().leaseGrace().end(), runTimeout, () -> {});
+        cluster = node.clusterId().orElseThrow();
+        Outboxes.setTestCluster(cluster, true);
     }
 
     /** Starts a node with the default configuration, and returns when it serves. */
@@ -352,5 +357,6 @@ public final class TestNode implements AutoCloseable {
         current.node().close();
         callbacks.close();
         disk.erase();
+        Outboxes.setTestCluster(cluster, false);
     }
 }

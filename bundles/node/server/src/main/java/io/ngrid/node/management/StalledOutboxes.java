@@ -24,7 +24,7 @@ final class StalledOutboxes {
                         && node.clusterId().map(UUID::toString).orElse("").equals(status.clusterId()))
                 .stream()
                 // A stalled relay's other values are out of date.
-                .flatMap(outbox -> outbox.stalled() ? Stream.of(ofRelay(outbox)) : ofRows(outbox).stream())
+                .flatMap(outbox -> outbox.stalled() ? Stream.of(ofRelay(outbox)) : ofRows(outbox, status.clusterId()).stream())
                 .distinct();
     }
 
@@ -39,7 +39,7 @@ final class StalledOutboxes {
                         + " connection pool has a free connection, and that the database responds.");
     }
 
-    private static List<NodeCondition> ofRows(Outboxes.Status outbox) {
+    private static List<NodeCondition> ofRows(Outboxes.Status outbox, String ownCluster) {
         List<NodeCondition> found = new ArrayList<>();
         boolean rowsAreOld = outbox.oldestMillis() >= Outboxes.STALLED_MILLIS;
         if (rowsAreOld && !outbox.blockedDestinations().isEmpty()) {
@@ -63,7 +63,7 @@ final class StalledOutboxes {
                             + " has not sent for a minute.")
                     .withAdvice(
                             "Start or repair an outbox of that cluster. If this cluster has replaced it, run this in the"
-                                    + " database: UPDATE ngrid_outbox SET cluster_id = NULL WHERE cluster_id = '"
+                                    + " database: UPDATE ngrid_outbox SET cluster_id = '" + ownCluster + "' WHERE cluster_id = '"
                                     + cluster.replace("'", "''") + "'"));
         }
         return found;
