@@ -45,6 +45,11 @@ public final class ListenerRuns {
         }
     }
 
+    /** An interceptor that only catches the exception must not finish the elements. Another run can, and so can a fallback that acknowledges them or adds parts. */
+    void rolledBack() {
+        deliveries.forEach(TrackingDelivery::discardAcknowledgement);
+    }
+
     /** Discards the parts of the latest run, because it has failed. */
     public synchronized void discard() {
         if (resets != null) {

@@ -34,6 +34,8 @@ public final class ListenerTransactions {
         SILENT_ROLLBACK
     }
 
+    private static final List<String> HANDLERS = List.of(".onElement", ".onDelivery", ".onBatch");
+
     private static volatile Runnable beforeCall = () -> {};
     private static volatile Runnable probe = () -> {};
 
@@ -41,6 +43,10 @@ public final class ListenerTransactions {
     private final List<Effect> effects = new ArrayList<>();
     private final List<Transaction> open = new ArrayList<>();
     private final List<ListenerRuns> silentlyRolledBack = new ArrayList<>();
+    private boolean wovenRolledBack;
+
+    /** Only the listener's thread uses it. */
+    private @Nullable Class<?> listener;
 
     ListenerTransactions() {}
 
@@ -66,7 +72,8 @@ public final class ListenerTransactions {
         probe = reporter;
     }
 
-    static void prepareCall() {
+    void prepareCall(Class<?> listenerClass) {
+        listener = listenerClass;
         beforeCall.run();
     }
 
@@ -74,10 +81,14 @@ public final class ListenerTransactions {
      * Reports that a transaction has begun.
      *
      * @param key identifies it for {@link #find}
+     * @param name its name, if it has one. With AspectJ, which needs no proxy, the listener's own transaction is named after its class and method
      * @return the transaction, which must be ended
      */
-    public synchronized Transaction begin(Object key) {
-        Transaction transaction = new Transaction(key, effects.size());
+    public synchronized Transaction begin(Object key, @Nullable String name) {
+        boolean isWoven = name != null
+                && listener != null
+                && HANDLERS.stream().map(listener.getName()::concat).anyMatch(name::equals);
+        Transaction transaction = new Transaction(key, effects.size(), isWoven);
         open.add(transaction);
         return transaction;
     }
@@ -122,18 +133,20 @@ public final class ListenerTransactions {
         if (!open.isEmpty()) {
             return "it has left a transaction open";
         }
-        return silentlyRolledBack.isEmpty() ? null : "its transaction was rolled back";
+        return silentlyRolledBack.isEmpty() && !wovenRolledBack ? null : "its transaction was rolled back";
     }
 
     /** An open transaction. */
     public final class Transaction {
         private final Object key;
         private final int start;
+        private final boolean isWoven;
 
         /** Null unless the transaction spans a listener's method. Guarded by the enclosing object. */
         private @Nullable ListenerRuns spanned;
 
-        private Transaction(Object key, int start) {
+        private Transaction(Object key, int start, boolean isWoven) {
+            this.isWoven = isWoven;
             this.key = key;
             this.start = start;
         }
@@ -166,6 +179,7 @@ public final class ListenerTransactions {
         public void end(Outcome outcome) {
             boolean committed = outcome == Outcome.COMMITTED;
             boolean mustBeRepeated;
+            ListenerRuns runs;
             List<Effect> ended;
             synchronized (ListenerTransactions.this) {
                 if (!open.remove(this)) {
@@ -173,16 +187,23 @@ public final class ListenerTransactions {
                 }
                 boolean outermost = open.isEmpty();
                 ended = outermost || !committed ? takeFrom(outermost ? 0 : start) : List.of();
-                // A transaction that spans the listener fails the call as a whole, unless an interceptor handles that.
-                mustBeRepeated = outermost && spanned == null;
-                if (spanned != null && outcome == Outcome.SILENT_ROLLBACK) {
-                    silentlyRolledBack.add(spanned);
+                // A transaction that spans the listener fails the call as a whole, unless an interceptor repeats it.
+                runs = spanned;
+                mustBeRepeated = outermost && runs == null && !isWoven;
+                if (isWoven) {
+                    wovenRolledBack = !committed;
+                }
+                if (runs != null && outcome == Outcome.SILENT_ROLLBACK) {
+                    silentlyRolledBack.add(runs);
                 }
             }
             if (committed) {
                 ended.forEach(Effect::commit);
             } else {
                 undo(ended, mustBeRepeated);
+                if (runs != null) {
+                    runs.rolledBack();
+                }
             }
         }
 

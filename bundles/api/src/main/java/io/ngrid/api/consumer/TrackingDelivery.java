@@ -80,7 +80,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         ListenerTransactions transactions = deliveries.getFirst().transactions;
         CALL.set(deliveries);
         try {
-            ListenerTransactions.prepareCall();
+            transactions.prepareCall(listener.getClass());
             if (listener instanceof BatchListener<E> batches) {
                 batches.onBatch(List.copyOf(deliveries));
             } else {
@@ -291,6 +291,10 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         ackAwaitsCommit = awaitedCommit;
         added = added == null ? null : added.first(parts);
         rolledBack |= outermost;
+    }
+
+    synchronized void discardAcknowledgement() {
+        rolledBack = true;
     }
 
     /** Returns an action that forgets the parts which the listener adds from now on, and the rollbacks which discard them. */

@@ -19,7 +19,7 @@ enum TransactionEvents implements TransactionExecutionListener {
             return;
         }
         ListenerTransactions listener = ListenerTransactions.current();
-        Transaction ofListener = listener == null ? null : listener.begin(status);
+        Transaction ofListener = listener == null ? null : listener.begin(status, status.getTransactionName());
         if (status.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
             var _ = TransactionWatch.register(status, ofListener);
         }

@@ -58,7 +58,7 @@ final class TransactionWatch implements TransactionSynchronization {
             }
         }
         ListenerTransactions listener = ListenerTransactions.current();
-        return register(null, listener == null ? null : listener.begin(new Object()));
+        return register(null, listener == null ? null : listener.begin(new Object(), null));
     }
 
     /** False if the manager is no bean, or if a method has joined a completed transaction from one of its callbacks, which Spring reports as active. */

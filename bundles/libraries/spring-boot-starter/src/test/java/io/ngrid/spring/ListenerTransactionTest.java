@@ -301,7 +301,7 @@ class ListenerTransactionTest {
     }
 
     @Test
-    void theNameOfATransactionIsIrrelevant() {
+    void aTransactionOfAnotherClassDoesNotSpanTheListener() {
         TransactionTemplate named = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
         named.setName("Shipper.onElement");
 
@@ -341,6 +341,40 @@ class ListenerTransactionTest {
         assertThat(run(intercepted(ListenerProxyTest.fallback(output), failing), "b"))
                 .isEmpty();
         assertThat(output).containsExactly("run 1", "fallback");
+    }
+
+    @Test
+    void anInterceptorThatOnlyCatchesTheExceptionFailsTheAttempt() {
+        MethodInterceptor swallowing = call -> {
+            seen.add(catchThrowable(call::proceed));
+            return null;
+        };
+        Consumer<Delivery<String>> failing = delivery -> {
+            throw new IllegalStateException("busy");
+        };
+
+        assertThat(run(intercepted(swallowing, failing), "a"))
+                .singleElement()
+                .asString()
+                .contains("rollback");
+    }
+
+    /** Does what AspectJ weaves into a class. */
+    @Test
+    void aListenerWithoutAProxyCanHaveItsOwnTransaction() {
+        QueueListener<String> woven = new QueueListener<>() {
+            @Override
+            public void onElement(String element) {
+                TransactionTemplate own = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+                own.setName(getClass().getName() + ".onElement");
+                own.executeWithoutResult(TransactionStatus::setRollbackOnly);
+            }
+        };
+
+        try (QueueConsumer _ = input.consume(ConsumerSettings.DEFAULT, woven)) {
+            input.add("a");
+            await().until(() -> !input.deadLetters(0, 1).isEmpty());
+        }
     }
 
     @Test

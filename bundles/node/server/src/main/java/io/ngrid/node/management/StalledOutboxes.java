@@ -24,7 +24,8 @@ final class StalledOutboxes {
                         && node.clusterId().map(UUID::toString).orElse("").equals(status.clusterId()))
                 .stream()
                 // A stalled relay's other values are out of date.
-                .flatMap(outbox -> outbox.stalled() ? Stream.of(ofRelay(outbox)) : ofRows(outbox, status.clusterId()).stream())
+                .flatMap(outbox ->
+                        outbox.stalled() ? Stream.of(ofRelay(outbox)) : ofRows(outbox, status.clusterId()).stream())
                 .distinct();
     }
 
@@ -63,7 +64,8 @@ final class StalledOutboxes {
                             + " has not sent for a minute.")
                     .withAdvice(
                             "Start or repair an outbox of that cluster. If this cluster has replaced it, run this in the"
-                                    + " database: UPDATE ngrid_outbox SET cluster_id = '" + ownCluster + "' WHERE cluster_id = '"
+                                    + " database: UPDATE ngrid_outbox SET cluster_id = '" + ownCluster
+                                    + "' WHERE cluster_id = '"
                                     + cluster.replace("'", "''") + "'"));
         }
         return found;
