@@ -12,7 +12,7 @@
   <artifactId>ngrid-processes-database</artifactId>
 
   <name>NGrid :: Integration tests :: Processes :: Database</name>
-  <description>The suite database: the example service on PostgreSQL, while processes are killed</description>
+  <description>The suite database: the example service on PostgreSQL, while processes are killed, and the manual's component for Karaf</description>
 
   <dependencies>
     <dependency>
