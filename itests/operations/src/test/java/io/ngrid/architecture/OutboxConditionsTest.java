@@ -85,6 +85,9 @@ class OutboxConditionsTest {
         DistributedQueue<String> orders = healthy.node.queue("orders", Codecs.string());
         eventually().until(() -> failing.node.canServe() && hanging.node.canServe() && healthy.node.canServe());
 
+        admit(healthy);
+        admit(namesake);
+
         // These start first, so they would be reported first.
         Outbox working = outbox(healthy.node, database);
         Outbox ofSecondCluster = outbox(namesake.node, database);
@@ -173,7 +176,8 @@ class OutboxConditionsTest {
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             outbox.offer(connection, orders, "left");
-            statement.execute("UPDATE ngrid_outbox SET cluster_id = '" + other + "' WHERE id > 1");
+            statement.execute("UPDATE ngrid_outbox SET cluster_id = '" + other + "'"
+                    + " WHERE id = (SELECT MAX(id) FROM ngrid_outbox WHERE destination = 'orders')");
             connection.commit();
         }
         makeRowsOld();
@@ -224,6 +228,11 @@ class OutboxConditionsTest {
 
     private static String statement(Finding finding) {
         return finding.advice().replaceFirst(".*database: ", "");
+    }
+
+    private void admit(WatchedNode node) throws SQLException {
+        execute("INSERT INTO ngrid_outbox (cluster_id, token, destination, content, created_at) VALUES ('"
+                + node.node.clusterId().orElseThrow() + "', 0, '', '', 0)");
     }
 
     private void makeRowsOld() throws SQLException {
