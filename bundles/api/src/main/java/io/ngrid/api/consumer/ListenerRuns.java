@@ -33,6 +33,15 @@ public final class ListenerRuns {
         return deliveries == null ? null : new ListenerRuns(deliveries);
     }
 
+    /**
+     * Counts the current thread's transactions as those of the listener, because an interceptor can continue the call on another thread.
+     *
+     * @return ends that
+     */
+    public Runnable joinCall() {
+        return TrackingDelivery.joinCall(deliveries);
+    }
+
     /** Reports that the method begins, which discards the parts of an earlier run. */
     public synchronized void begin() {
         if (resets == null) {

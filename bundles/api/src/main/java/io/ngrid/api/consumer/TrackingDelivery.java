@@ -71,6 +71,13 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
         return CALL.get();
     }
 
+    /** Makes these the result of {@link #ofCurrentCall}, and returns the action that restores the earlier one. */
+    static Runnable joinCall(List<? extends TrackingDelivery<?>> deliveries) {
+        List<? extends TrackingDelivery<?>> earlier = CALL.get();
+        CALL.set(deliveries);
+        return () -> CALL.set(earlier);
+    }
+
     ListenerTransactions transactions() {
         return transactions;
     }

@@ -9,9 +9,21 @@ import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 
-/** After a failed statement, PostgreSQL answers a commit with a rollback, and its driver reports success. */
+/**
+ * Refuses the commit of a transaction that the database has rolled back. After a failed statement, PostgreSQL answers a commit with a rollback,
+ * and its driver reports success. For the other databases, see {@link DeadlockWatch}.
+ */
 final class AbortedTransactions {
     private AbortedTransactions() {}
+
+    /** Prepares the check of a JDBC or JPA transaction that has just begun. */
+    static void watch(TransactionExecution transaction) {
+        if (transaction instanceof DefaultTransactionStatus status
+                && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                && jdbc.hasConnectionHolder()) {
+            DeadlockWatch.install(jdbc.getConnectionHolder());
+        }
+    }
 
     /** Checks the connection of a JDBC or JPA transaction, unless Spring itself is going to report a rollback. */
     static void refuseOwnConnection(TransactionExecution transaction) {
@@ -27,6 +39,10 @@ final class AbortedTransactions {
     static void refuse(Object resource) {
         if (!(resource instanceof ConnectionHolder holder) || holder.getConnectionHandle() == null) {
             return;
+        }
+        if (holder.isRollbackOnly()) { // a JPA transaction does not ask its connection
+            throw new InvalidDataAccessApiUsageException(
+                    "the database has rolled the transaction back after a deadlock; repeat the whole transaction");
         }
         Connection connection = holder.getConnection();
         try {

@@ -120,6 +120,16 @@ final class ListenerAdvice implements BeanPostProcessor {
         }
 
         @Override
+        public @Nullable Object proceed() throws Throwable {
+            Runnable leave = runs.joinCall();
+            try {
+                return super.proceed();
+            } finally {
+                leave.run();
+            }
+        }
+
+        @Override
         protected @Nullable Object invokeJoinpoint() throws Throwable {
             runs.begin();
             try {

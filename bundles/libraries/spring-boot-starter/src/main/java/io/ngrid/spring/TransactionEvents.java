@@ -20,6 +20,9 @@ enum TransactionEvents implements TransactionExecutionListener {
         }
         ListenerTransactions listener = ListenerTransactions.current();
         Transaction ofListener = listener == null ? null : listener.begin(status, status.getTransactionName());
+        if (TransactionWatch.HAS_JDBC && ofListener != null && status.isNewTransaction()) {
+            AbortedTransactions.watch(status);
+        }
         if (status.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
             var _ = TransactionWatch.register(status, ofListener);
         }

@@ -359,6 +359,18 @@ class ListenerTransactionTest {
                 .contains("rollback");
     }
 
+    @Test
+    void anInterceptorCanContinueTheCallOnAnotherThread() {
+        MethodInterceptor timeLimit = call -> CompletableFuture.runAsync(
+                        () -> assertThat(catchThrowable(call::proceed)).isNull())
+                .join();
+
+        assertThat(run(intercepted(timeLimit, delivery -> rollBackSilently()), "a"))
+                .singleElement()
+                .asString()
+                .contains("rolled back");
+    }
+
     /** Does what AspectJ weaves into a class. */
     @Test
     void aListenerWithoutAProxyCanHaveItsOwnTransaction() {
