@@ -157,7 +157,7 @@ class OutboxConditionsTest {
                 ResultSet row = statement.executeQuery(query)) {
             assertThat(row.next()).isTrue();
             assertThat(row.getString("destination")).isEqualTo("orders");
-            assertThat(row.getString("last_error")).isNotBlank();
+            assertThat(row.getString("last_error")).contains("capacity.bytes");
             execute("DELETE FROM ngrid_outbox WHERE id = " + row.getLong("id"));
         }
 

@@ -7,6 +7,7 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Outboxes;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
@@ -24,7 +25,7 @@ final class Admission {
     /** The longest wait of a start or a call for a check, because the database may be unreachable, or its pool exhausted. */
     static final long WAIT_SECONDS = 10;
 
-    private record Decision(long table, UUID cluster, boolean served) {}
+    private record Decision(Table table, UUID cluster, boolean served) {}
 
     private final NGridNode node;
     private final DataSource dataSource;
@@ -32,8 +33,8 @@ final class Admission {
     private final AtomicReference<CompletableFuture<@Nullable Throwable>> requested =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-    private volatile @Nullable String location;
-    private volatile @Nullable Long identity;
+    private volatile @Nullable Location location;
+    private volatile @Nullable Table known;
     private volatile @Nullable Decision decision;
 
     Admission(NGridNode node, DataSource dataSource, ThreadFactory threads) {
@@ -44,19 +45,19 @@ final class Admission {
 
     /** Null until a connection has been opened. */
     @Nullable
-    String location() {
+    Location location() {
         return location;
     }
 
-    /** Null until the table has one. */
+    /** Null until it has an identity. */
     @Nullable
-    Long identity() {
-        return identity;
+    Table table() {
+        return known;
     }
 
-    /** The identity of the table, if it is known to serve this cluster. */
+    /** The table, if it is known to serve this cluster. */
     @Nullable
-    Long servingTable(@Nullable UUID cluster) {
+    Table servingTable(@Nullable UUID cluster) {
         Decision last = decision;
         return last != null && last.served() && last.cluster().equals(cluster) ? last.table() : null;
     }
@@ -64,22 +65,30 @@ final class Admission {
     /**
      * Reads the table, and records in the cluster that it serves it.
      *
-     * @return its identity
+     * @return the table
      * @throws ConfigurationException if it serves only other clusters, or if the database is not supported
      */
-    synchronized long check() throws SQLException {
+    synchronized Table check() throws SQLException {
         UUID cluster = node.clusterId().orElse(null);
-        long table;
+        Table table;
         boolean admitted;
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
-            location = connection.location();
-            Long stored = connection.number(TableIdentity.SELECT);
-            identity = stored;
+            Location reached = connection.location();
+            Location earlier = known == null ? null : location;
+            boolean hasMoved = earlier != null && !earlier.name().equals(reached.name());
+            location = hasMoved ? earlier : reached;
+            Table stored = TableIdentity.read(connection);
+            if (hasMoved && !Objects.equals(stored, known)) {
+                throw new SQLException("its DataSource has led to " + reached + " instead; reset the schema of a"
+                        + " connection before it returns to the pool, or give the outbox its own DataSource");
+            }
+            known = stored;
             if (cluster == null) {
                 throw new NoQuorumException(node.reason());
             }
             table = stored == null ? TableIdentity.create(connection, cluster) : stored;
-            identity = table;
+            known = table;
+            requireOriginal(table, cluster);
             // The rows are read before the map, because a row is deleted only after the map has the entry.
             admitted = stored == null
                     || stored.equals(servingTable(cluster))
@@ -104,8 +113,17 @@ final class Admission {
         return table;
     }
 
+    /** Two tables with one identity would overwrite each other's record of the last batch, and so repeat rows. */
+    private void requireOriginal(Table table, UUID cluster) {
+        Location original = Relays.originalOf(table, cluster, this);
+        if (original != null) {
+            throw new ConfigurationException("the outbox's tables in " + location + " have the same ID as those in "
+                    + original + ", so one pair is a copy; empty ngrid_outbox and ngrid_outbox_id in the copy");
+        }
+    }
+
     /** The test consumes an ID, so it could not succeed a second time. */
-    private boolean isUnused(long table, UUID cluster) throws SQLException {
+    private boolean isUnused(Table table, UUID cluster) throws SQLException {
         if (new Decision(table, cluster, false).equals(decision)) {
             return false;
         }
@@ -143,13 +161,19 @@ final class Admission {
     /**
      * Decides on a call whose connection leads to this relay's table.
      *
-     * @param seen the identity on that connection
+     * @param seen the table on that connection
      * @return false if only a quorum could decide, which a call must not need
      * @throws ConfigurationException if the table serves only other clusters
      */
-    boolean admit(UUID cluster, @Nullable Long seen) {
-        Long table = seen == null ? identity : seen;
-        if (table == null || table.equals(servingTable(cluster)) || Outboxes.isTestCluster(cluster)) {
+    boolean admit(UUID cluster, @Nullable Table seen) {
+        Table table = seen == null ? known : seen;
+        if (table == null || table.equals(servingTable(cluster))) {
+            return true;
+        }
+        if (seen != null) {
+            requireOriginal(seen, cluster);
+        }
+        if (Outboxes.isTestCluster(cluster)) {
             return true;
         }
         // A single voter is its own quorum, and is what an instance without its peers becomes.
@@ -160,7 +184,7 @@ final class Admission {
         try {
             // This needs no connection, of which the callers may hold all.
             if (OutboxMap.hasTable(node, table)) {
-                if (table.equals(identity)) {
+                if (table.equals(known)) {
                     decision = new Decision(table, cluster, true);
                 }
                 return true;
@@ -172,7 +196,7 @@ final class Admission {
             throw e;
         }
         Throwable failure = checkAsync().join();
-        Long serving = servingTable(cluster);
+        Table serving = servingTable(cluster);
         if (serving != null && (seen == null || seen.equals(serving))) {
             return true;
         } else if (failure == null || failure instanceof ConfigurationException) {
@@ -185,7 +209,8 @@ final class Admission {
     }
 
     private ConfigurationException refusal(UUID cluster) {
-        return new ConfigurationException("the outbox's table belongs to another cluster than that of node " + node.id()
+        return new ConfigurationException("the outbox's table in " + location
+                + " belongs to another cluster than that of node " + node.id()
                 + ", whose voters are " + node.members() + ". If the node should have joined that cluster, correct its"
                 + " peers. To let the table serve this cluster too, run: " + TableIdentity.grant(cluster));
     }

@@ -16,8 +16,8 @@ final class Barrier {
     Barrier(RelayConnection connection) {
         long id = ThreadLocalRandom.current().nextLong(-Long.MAX_VALUE, 0);
         this.connection = connection;
-        this.insert = "INSERT INTO ngrid_outbox (id, token, destination, content, created_at) VALUES (" + id
-                + ", 0, '', '', 0)";
+        this.insert = "INSERT INTO ngrid_outbox (id, token, destination, content, created_at) VALUES (" + id + ", 0, '"
+                + Row.NO_DESTINATION + "', '0', 0)";
         this.delete = "DELETE FROM ngrid_outbox WHERE id = " + id;
     }
 
@@ -43,8 +43,9 @@ final class Barrier {
      */
     private void writeFile() throws SQLException {
         boolean isAdmin;
-        try (ResultSet result = connection.query("SELECT DATABASE_PATH() IS NULL, IS_ADMIN"
-                + " FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER")) {
+        // Only an admin sees other users.
+        try (ResultSet result =
+                connection.query("SELECT DATABASE_PATH() IS NULL, MAX(IS_ADMIN) FROM INFORMATION_SCHEMA.USERS")) {
             result.next();
             if (result.getBoolean(1)) {
                 return;

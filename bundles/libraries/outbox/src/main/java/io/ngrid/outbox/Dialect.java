@@ -27,18 +27,27 @@ enum Dialect {
         };
     }
 
-    /** Connections with the same location have the same tables. The reverse does not hold, because a server can have several URLs. */
-    String location(Connection connection) throws SQLException {
-        String query = switch (this) {
-            case POSTGRESQL -> "SELECT current_database(), current_schema()";
-            case MYSQL -> "SELECT DATABASE(), ''";
-            case H2 -> "SELECT CURRENT_CATALOG, CURRENT_SCHEMA";
-        };
+    Location location(Connection connection) throws SQLException {
+        String name = this == POSTGRESQL ? "current_database() || '.' || current_schema()" : place();
         try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(query)) {
+                ResultSet result = statement.executeQuery("SELECT " + name)) {
             result.next();
-            return connection.getMetaData().getURL() + '\n' + result.getString(1) + '\n' + result.getString(2);
+            return new Location(connection.getMetaData().getURL(), String.valueOf(result.getString(1)));
         }
+    }
+
+    /** The expression for {@link Table#place} in a query on {@code ngrid_outbox_id}. In PostgreSQL, that table need not be in the current schema. */
+    String place() {
+        return switch (this) {
+            case POSTGRESQL -> "current_database() || '/' || tableoid";
+            case MYSQL -> "DATABASE()";
+            case H2 -> "CONCAT(CURRENT_CATALOG, '.', CURRENT_SCHEMA)";
+        };
+    }
+
+    /** Some compatibility modes of H2 have no {@code LIMIT}. */
+    String limit(int rows) {
+        return this == MYSQL ? " LIMIT " + rows : " FETCH FIRST " + rows + " ROWS ONLY";
     }
 
     /** Whether other sessions see a commit only after it is stored. InnoDB can show it before it writes its log, and H2 writes it up to 500 ms later. */
@@ -60,6 +69,7 @@ enum Dialect {
     String keyIsNotRefused() {
         // MySQL uses only the equality to search the index, whose last entry for a key has the greatest retry_at.
         String refused = this == MYSQL ? "ORDER BY r.key_hash DESC, r.retry_at DESC" : "AND r.retry_at >= 0";
-        return "(SELECT r.retry_at FROM ngrid_outbox r WHERE r.key_hash = o.key_hash " + refused + " LIMIT 1) IS NULL";
+        return "(SELECT r.retry_at FROM ngrid_outbox r WHERE r.key_hash = o.key_hash " + refused + limit(1)
+                + ") IS NULL";
     }
 }

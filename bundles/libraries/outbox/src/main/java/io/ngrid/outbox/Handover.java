@@ -57,7 +57,7 @@ final class Handover {
     private final PendingCreations creations;
 
     private @Nullable DistributedMap<String, byte[]> batches;
-    private @Nullable Long identity;
+    private @Nullable Table admitted;
     private @Nullable ClusterRows ownRows;
 
     Handover(NGridNode node, OutboxTable table, Admission admission, PendingCreations creations) {
@@ -67,14 +67,14 @@ final class Handover {
         this.creations = creations;
     }
 
-    /** Returns the identity of the table, and throws unless that serves the cluster. */
-    long admit() throws SQLException {
-        if (identity == null
-                || !identity.equals(admission.servingTable(node.clusterId().orElse(null)))) {
-            identity = admission.check();
+    /** Returns the table, and throws unless it serves the cluster. */
+    Table admit() throws SQLException {
+        if (admitted == null
+                || !admitted.equals(admission.servingTable(node.clusterId().orElse(null)))) {
+            admitted = admission.check();
             var _ = ownRows(); // a backup from now on has the ID that the rows get
         }
-        return identity;
+        return admitted;
     }
 
     /** Null until the relay has reached the cluster. */
@@ -95,17 +95,17 @@ final class Handover {
     void reset() {
         batches = null;
         ownRows = null;
-        identity = null;
+        admitted = null;
         table.reset();
     }
 
     /** Throws if the database or the cluster is unavailable, in which case the batch may have been sent. */
     Result send(Selection selection) throws SQLException {
-        long tableIdentity = admit();
-        String key = OutboxMap.key(tableIdentity);
+        Table expected = admit();
+        String key = OutboxMap.key(expected);
         Selection own = selection.within(ownRows());
         Versioned<byte[]> last = batches().getVersioned(key);
-        List<Row> rows = table.deleteAndSelect(SentBatch.decode(last.value()), own, tableIdentity);
+        List<Row> rows = table.deleteAndSelect(SentBatch.decode(last.value()), own, expected);
         if (rows == null) {
             reset();
             return new Conflict();

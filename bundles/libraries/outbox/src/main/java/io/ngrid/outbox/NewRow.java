@@ -23,12 +23,14 @@ record NewRow(UUID cluster, String destination, @Nullable String orderingKey, by
     private static final String INSERT =
             "INSERT INTO ngrid_outbox (token, destination, key_hash, content, created_at, cluster_id, last_error)";
 
-    /** Inserts the row only if the connection's table has this identity. The check costs no further request. */
-    boolean insertInto(Connection connection, long identity) throws SQLException {
-        try (PreparedStatement insert =
-                connection.prepareStatement(INSERT + " SELECT ?, ?, ?, ?, ?, ?, ? FROM ngrid_outbox_id WHERE id = ?")) {
+    /** Inserts the row only if the connection's table is this one. The check costs no further request. */
+    boolean insertInto(Connection connection, Table table) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(
+                INSERT + " SELECT ?, ?, ?, ?, ?, ?, ? FROM ngrid_outbox_id WHERE id = ? AND "
+                        + table.dialect().place() + " = ?")) {
             bind(insert, true);
-            insert.setLong(8, identity);
+            insert.setLong(8, table.identity());
+            insert.setString(9, table.place());
             return insert.executeUpdate() > 0;
         }
     }

@@ -216,7 +216,7 @@ public final class Outbox implements AutoCloseable {
                 options.orderingKey().orElse(null),
                 RowContent.encode(offer.element(), options));
         RelayThread sender = relay;
-        Long table = isRouted ? null : relay.admission().servingTable(cluster);
+        Table table = isRouted ? null : relay.admission().servingTable(cluster);
         if (table == null || !row.insertInto(connection, table)) {
             Relays.Target target = Relays.find(connection, relay, cluster);
             row.insert(connection, target.isConfirmed());

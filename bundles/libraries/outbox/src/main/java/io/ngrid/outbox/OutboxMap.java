@@ -10,8 +10,8 @@ import io.ngrid.api.consumer.Outboxes;
 final class OutboxMap {
     private OutboxMap() {}
 
-    static String key(long identity) {
-        return Long.toString(identity);
+    static String key(Table table) {
+        return Long.toString(table.identity());
     }
 
     /** Creates the map if necessary. */
@@ -24,8 +24,8 @@ final class OutboxMap {
     }
 
     /** Needs a quorum. It writes nothing, so that a refused node without data can still join its cluster. */
-    static boolean hasTable(NGridNode node, long identity) {
+    static boolean hasTable(NGridNode node, Table table) {
         node.catchUp();
-        return node.mapSettings(Outboxes.MAP).isPresent() && open(node).containsKey(key(identity));
+        return node.mapSettings(Outboxes.MAP).isPresent() && open(node).containsKey(key(table));
     }
 }

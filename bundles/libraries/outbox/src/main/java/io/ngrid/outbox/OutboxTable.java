@@ -31,14 +31,16 @@ final class OutboxTable {
      * The table's content at one time.
      *
      * @param oldestMillis when the oldest row was inserted; meaningless without rows
+     * @param refused the refused rows of this cluster
      * @param absentCluster the ID of another cluster that has left a row in the table for a minute
      */
     record Totals(
             long rows,
             long oldestMillis,
             long refused,
-            @Nullable String absentCluster) {
-        static final Totals EMPTY = new Totals(0, 0, 0, null);
+            @Nullable String absentCluster,
+            @Nullable Table table) {
+        static final Totals EMPTY = new Totals(0, 0, 0, null, null);
     }
 
     private final DataSource dataSource;
@@ -58,14 +60,21 @@ final class OutboxTable {
 
     /** @param own null while it is unknown which rows belong to other clusters */
     Totals totals(@Nullable ClusterRows own) throws SQLException {
-        String isLeft = own == null
-                ? "1 = 0"
-                : "NOT " + own.condition() + " AND o.created_at < " + (System.currentTimeMillis() - ABSENT_MILLIS);
+        String isOwn = own == null ? "1 = 1" : own.condition();
+        String query = "SELECT COUNT(*), MIN(created_at), COUNT(CASE WHEN " + isOwn + " THEN retry_at END),"
+                + " MIN(CASE WHEN NOT (" + isOwn + ") AND o.created_at < "
+                + (System.currentTimeMillis() - ABSENT_MILLIS)
+                + " THEN cluster_id END), ";
         try (RelayConnection connection = RelayConnection.open(dataSource);
-                ResultSet result = connection.query("SELECT COUNT(*), MIN(created_at), COUNT(retry_at), MIN(CASE WHEN "
-                        + isLeft + " THEN cluster_id END) FROM ngrid_outbox o WHERE o.destination <> ''")) {
+                ResultSet result = connection.query(query + Table.columns(connection.dialect())
+                        + " FROM ngrid_outbox o WHERE o.destination <> '" + Row.NO_DESTINATION + "'")) {
             result.next();
-            return new Totals(result.getLong(1), result.getLong(2), result.getLong(3), result.getString(4));
+            return new Totals(
+                    result.getLong(1),
+                    result.getLong(2),
+                    result.getLong(3),
+                    result.getString(4),
+                    Table.read(connection.dialect(), result, 5));
         }
     }
 
@@ -95,17 +104,17 @@ final class OutboxTable {
      * Deletes the rows that have been sent, and then reads the next batch. One statement chooses its rows, so the batch never lacks a row that
      * was committed before one that it contains.
      *
-     * @return null if the table has another identity, or if another session has deleted one of the rows meanwhile
+     * @return null if the connection leads to another table, or if another session has deleted one of the rows meanwhile
      */
     @Nullable
-    List<Row> deleteAndSelect(SentBatch sent, Selection selection, long identity) throws SQLException {
+    List<Row> deleteAndSelect(SentBatch sent, Selection selection, Table table) throws SQLException {
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
             if (!sent.equals(deleted)) {
                 isDeletionConfirmed = delete(connection, sent);
                 deleted = sent;
             }
             showsOnlyStoredCommits = connection.dialect().showsOnlyStoredCommits();
-            List<Row> rows = select(connection, sent, selection, identity);
+            List<Row> rows = select(connection, sent, selection, table);
             return rows == null ? null : withLargeContents(connection, rows);
         } catch (SQLException e) {
             if (SERIALIZATION_FAILURE.equals(e.getSQLState())) {
@@ -143,12 +152,12 @@ final class OutboxTable {
 
     /** The content of a large row is empty. */
     private static @Nullable List<Row> select(
-            RelayConnection connection, SentBatch sent, Selection selection, long identity) throws SQLException {
+            RelayConnection connection, SentBatch sent, Selection selection, Table table) throws SQLException {
         int probed = Math.min(1, sent.ids().size()); // one statement has deleted all of them
         String remaining = matching(sent.ids().subList(0, probed), sent.tokens().subList(0, probed));
         String query = "SELECT o.id, o.token, o.destination, o.attempts,"
                 + " CASE WHEN OCTET_LENGTH(o.content) <= " + INLINE_BYTES + " THEN o.content END,"
-                + " OCTET_LENGTH(o.content), (" + TableIdentity.SELECT + "),"
+                + " OCTET_LENGTH(o.content), " + Table.columns(connection.dialect()) + ","
                 + " (SELECT COUNT(*) FROM ngrid_outbox WHERE " + remaining + ") "
                 + selection.clauses(connection.dialect());
         List<Row> rows = new ArrayList<>();
@@ -156,9 +165,9 @@ final class OutboxTable {
         try (ResultSet result = connection.query(query)) {
             while (result.next()) {
                 bytes += result.getLong(6);
-                if (result.getLong(7) != identity) {
+                if (!table.equals(Table.read(connection.dialect(), result, 7))) {
                     return null;
-                } else if (result.getLong(8) > 0) {
+                } else if (result.getLong(9) > 0) {
                     throw new SQLException(
                             "a query still shows the rows that the relay has deleted; give it a DataSource"
                                     + " that reads from the primary, and a user whose policies permit DELETE");

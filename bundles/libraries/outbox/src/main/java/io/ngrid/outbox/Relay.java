@@ -127,7 +127,7 @@ final class Relay {
         Handover.Result result = handover.send(Selection.dueRetry(retriedId, now, now + 2 * MAX_RETRY_MILLIS));
         if (result instanceof Handover.Refused refused) {
             retriedId = refused.suspects().getFirst().id();
-            if (!markRefused(refused.suspects().getFirst(), refused.reason())) {
+            if (!markRefused(refused.suspects().getFirst(), reasonOf(refused))) {
                 retriesMayBeDue = false; // each locked row delays the others by a second
                 retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
             }
@@ -151,16 +151,25 @@ final class Relay {
             return;
         }
         Row row = refused.suspects().getFirst();
-        boolean isTooLarge = refused.cause() == Handover.Cause.CAPACITY && mayNeverFit(row);
-        String reason =
-                isTooLarge ? "its " + row.content().length + " bytes do not fit into capacity.bytes" : refused.reason();
-        if ((isTooLarge || refused.cause() == Handover.Cause.ROW) && markRefused(row, reason)) {
+        String reason = reasonOf(refused);
+        if ((isTooLarge(refused) || refused.cause() == Handover.Cause.ROW) && markRefused(row, reason)) {
             return;
         }
         var _ = Selection.literal(row.destination()); // a lane would break every query
         if (lane(row.destination(), now).pause(reason, lanes.size(), System.nanoTime())) {
             table.describe(row, reason);
         }
+    }
+
+    private boolean isTooLarge(Handover.Refused single) {
+        return single.cause() == Handover.Cause.CAPACITY
+                && mayNeverFit(single.suspects().getFirst());
+    }
+
+    private String reasonOf(Handover.Refused single) {
+        return isTooLarge(single)
+                ? "its " + single.suspects().getFirst().content().length + " bytes do not fit into capacity.bytes"
+                : single.reason();
     }
 
     private Lane lane(String destination, long nowNanos) {

@@ -84,7 +84,7 @@ final class RelayConnection implements AutoCloseable {
         return dialect;
     }
 
-    String location() throws SQLException {
+    Location location() throws SQLException {
         return dialect.location(connection);
     }
 

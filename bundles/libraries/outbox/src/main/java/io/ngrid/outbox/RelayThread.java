@@ -6,8 +6,10 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.api.consumer.Passwords;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -139,8 +141,9 @@ final class RelayThread {
     private Outboxes.Status status() {
         OutboxTable.Totals current = totals;
         long age = current.rows() == 0 ? 0 : Math.max(0, System.currentTimeMillis() - current.oldestMillis());
+        Table known = admission.table();
         return new Outboxes.Status(
-                admission.identity(),
+                known == null ? null : known.identity(),
                 current.rows(),
                 age,
                 current.refused(),
@@ -210,6 +213,9 @@ final class RelayThread {
         long start = System.nanoTime();
         if (start - totalsDueNanos >= 0) {
             totals = table.totals(handover.knownRows());
+            if (!Objects.equals(totals.table(), admission.table())) { // an empty table would never show that otherwise
+                handover.reset();
+            }
             reportAbsent(totals.absentCluster());
             totalsDueNanos = start + Math.max(MAX_POLL_NANOS, TOTALS_INTERVAL_FACTOR * (System.nanoTime() - start));
             if (totals.refused() > 0) {
@@ -281,8 +287,7 @@ final class RelayThread {
             }
         } catch (SQLException | RuntimeException e) {
             LOG.info(
-                    "the outbox has closed, and keeps its rows for the next relay: {}",
-                    Printable.message(e.toString()));
+                    "the outbox has closed, and keeps its rows for the next relay: {}", Printable.message(describe(e)));
         }
     }
 
@@ -291,25 +296,33 @@ final class RelayThread {
         Class<?> type = e instanceof SQLException ? SQLException.class : e.getClass();
         long now = System.nanoTime();
         failingSinceNanos = problem != null ? failingSinceNanos : now;
-        problem = e instanceof NGridException ? String.valueOf(e.getMessage()) : e.toString();
+        String reason = describe(e);
+        problem = reason;
         if (type.equals(loggedType)
                 || closed
                 || (e instanceof NoQuorumException && now - failingSinceNanos < QUIET_NANOS)) {
             return;
         }
         loggedType = type;
-        if (e instanceof SQLException sql) {
-            boolean isMissing = String.valueOf(sql.getSQLState()).matches("42P01|42S0.");
-            LOG.warn(
-                    "the outbox cannot use its tables, and keeps trying: {}{}",
-                    Printable.message(e.toString()),
-                    isMissing ? ". Create them with a script in io/ngrid/outbox of ngrid-outbox.jar" : "");
+        if (e instanceof SQLException) {
+            LOG.warn("the outbox cannot use its tables, and keeps trying: {}", Printable.message(reason));
         } else if (e instanceof NGridException) {
-            LOG.warn(
-                    "the outbox cannot send to the cluster, and keeps its rows: {}", Printable.message(e.getMessage()));
+            LOG.warn("the outbox cannot send to the cluster, and keeps its rows: {}", Printable.message(reason));
         } else {
             LOG.error("the outbox has failed, and keeps trying", Printable.trace(e));
         }
+    }
+
+    /** A driver's message can contain the URL of the database. A pool's message only reports its timeout. */
+    private String describe(Throwable e) {
+        if (!(e instanceof SQLException sql)) {
+            return e instanceof NGridException ? String.valueOf(e.getMessage()) : Passwords.mask(e.toString());
+        }
+        Location location = admission.location();
+        boolean isMissing = String.valueOf(sql.getSQLState()).matches("42P01|42S0.");
+        return (location == null ? "" : "in " + location + ": ")
+                + Passwords.mask(e + (e.getCause() == null ? "" : "; caused by " + e.getCause()))
+                + (isMissing ? ". Create the tables with a script in io/ngrid/outbox of ngrid-outbox.jar" : "");
     }
 
     private void recovered() {

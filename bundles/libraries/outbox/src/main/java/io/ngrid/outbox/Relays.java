@@ -47,7 +47,7 @@ final class Relays {
         CompletableFuture<@Nullable Throwable> ownCheck = own.admission().checkAsync();
         relays.stream()
                 .skip(1)
-                .filter(relay -> relay.admission().identity() == null)
+                .filter(relay -> relay.admission().table() == null)
                 .map(relay -> relay.admission().checkAsync())
                 .toList()
                 .forEach(CompletableFuture::join);
@@ -57,14 +57,15 @@ final class Relays {
             return target;
         } else if (own.admission().location() != null || failure == null) {
             throw new IllegalStateException(
-                    "the connection leads to a table ngrid_outbox that no relay of this process"
+                    "the connection leads to a table ngrid_outbox in "
+                            + Dialect.of(connection).location(connection) + " that no relay of this process"
                             + " reads, so its row would stay there. With several databases or schemas, call Outbox.start for"
                             + " each, with a DataSource that leads only to it",
                     failure);
         }
         // The relay is waiting for its database. It is taken to have this table if the cluster has relayed from it
         // before.
-        Long seen = TableIdentity.read(connection, Dialect.of(connection));
+        Table seen = TableIdentity.read(connection, Dialect.of(connection));
         if (seen != null) {
             return new Target(own, own.admission().admit(cluster, seen));
         }
@@ -74,14 +75,26 @@ final class Relays {
                 failure);
     }
 
+    /** The location of another relay's table that has the same identity and serves the cluster; null if there is none. */
+    static @Nullable Location originalOf(Table table, UUID cluster, Admission asking) {
+        RelayThread relay = first(RUNNING, each -> {
+            Table other = each.servingTable(cluster);
+            return !each.equals(asking)
+                    && other != null
+                    && other.identity() == table.identity()
+                    && !other.equals(table);
+        });
+        return relay == null ? null : relay.admission().location();
+    }
+
     /** The location decides for a table whose identity is missing or new. */
     private static @Nullable Target match(Connection connection, List<RelayThread> relays, UUID cluster)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        Long seen = TableIdentity.read(connection, dialect);
-        RelayThread relay = seen == null ? null : first(relays, each -> seen.equals(each.identity()));
+        Table seen = TableIdentity.read(connection, dialect);
+        RelayThread relay = seen == null ? null : first(relays, each -> seen.equals(each.table()));
         if (relay == null) {
-            String location = dialect.location(connection);
+            Location location = dialect.location(connection);
             relay = first(relays, each -> location.equals(each.location()));
         }
         return relay == null ? null : new Target(relay, relay.admission().admit(cluster, seen));

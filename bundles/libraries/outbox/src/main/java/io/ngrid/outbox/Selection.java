@@ -51,7 +51,7 @@ record Selection(String condition, boolean onlyReady, String index, int limit) {
     String clauses(Dialect dialect) {
         return "FROM ngrid_outbox o" + dialect.using(index) + " WHERE " + condition
                 + (onlyReady ? " AND o.retry_at IS NULL AND " + dialect.keyIsNotRefused() : "")
-                + " ORDER BY o.id LIMIT " + limit;
+                + " ORDER BY o.id" + dialect.limit(limit);
     }
 
     /** @throws IllegalArgumentException if the text could end the literal, which no name of a queue or topic can */

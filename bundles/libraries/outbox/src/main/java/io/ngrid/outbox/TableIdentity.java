@@ -11,49 +11,61 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements with which {@link Admission} learns whose table it has. The <i>identity</i> is the random number in {@code ngrid_outbox_id}. A
+ * The statements with which {@link Admission} learns whose table it has. A
  * <i>grant</i> is a row without a destination, which admits its cluster until that cluster has recorded the identity.
  */
 final class TableIdentity {
-    static final String SELECT = "SELECT id FROM ngrid_outbox_id";
-
     private TableIdentity() {}
 
     /** Returns the statement that inserts a grant. */
     static String grant(UUID cluster) {
         return "INSERT INTO ngrid_outbox (cluster_id, token, destination, content, created_at) VALUES ('" + cluster
-                + "', 0, '', '', 0)";
+                + "', 0, '" + Row.NO_DESTINATION + "', '0', 0)";
     }
 
-    /** Reads the identity in an application's transaction; null if it has none, or if it is later than the transaction's snapshot. */
-    static @Nullable Long read(Connection connection, Dialect dialect) throws SQLException {
+    /** Reads the table in an application's transaction; null if it has no identity, or if that is later than the transaction's snapshot. */
+    static @Nullable Table read(Connection connection, Dialect dialect) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(SELECT + dialect.withoutSnapshot())) {
-            return result.next() ? result.getLong(1) : null;
+                ResultSet result = statement.executeQuery(query(dialect) + dialect.withoutSnapshot())) {
+            return result.next() ? Table.read(dialect, result, 1) : null;
         }
+    }
+
+    static @Nullable Table read(RelayConnection connection) throws SQLException {
+        try (ResultSet result = connection.query(query(connection.dialect()))) {
+            return result.next() ? Table.read(connection.dialect(), result, 1) : null;
+        }
+    }
+
+    private static String query(Dialect dialect) {
+        return "SELECT " + dialect.place() + ", id FROM ngrid_outbox_id";
     }
 
     /** Takes a table without an identity into use. The grant comes first, so that no crash leaves a table that serves no cluster. */
-    static long create(RelayConnection connection, UUID cluster) throws SQLException {
-        connection.update(grant(cluster));
-        long chosen = new SecureRandom().nextLong();
-        try {
-            connection.update("INSERT INTO ngrid_outbox_id (only_row, id) VALUES (1, " + chosen + ")");
-            return chosen;
-        } catch (SQLException e) {
-            Long ofAnotherRelay = connection.number(SELECT);
-            if (ofAnotherRelay == null) {
-                throw e;
-            }
-            return ofAnotherRelay;
+    static Table create(RelayConnection connection, UUID cluster) throws SQLException {
+        if (!hasRowOf(connection, cluster)) { // an earlier attempt may have failed after this step
+            connection.update(grant(cluster));
         }
+        SQLException failure = new SQLException("the table ngrid_outbox_id does not show the row that was inserted");
+        try {
+            connection.update(
+                    "INSERT INTO ngrid_outbox_id (only_row, id) VALUES (1, " + new SecureRandom().nextLong() + ")");
+        } catch (SQLException e) { // another relay may have been first
+            failure = e;
+        }
+        Table table = read(connection);
+        if (table == null) {
+            throw failure;
+        }
+        return table;
     }
 
     /** Whether a row admits the cluster: a grant, one that a call has accepted for it, or the first row ever, before which nothing was relayed. */
     static boolean hasRowOf(RelayConnection connection, UUID cluster) throws SQLException {
         return connection.number("SELECT id FROM ngrid_outbox WHERE cluster_id = '" + cluster
-                        + "' AND (id = 1 OR COALESCE(last_error, '') <> '" + NewRow.UNCONFIRMED + "')"
-                        + " OR cluster_id IS NULL AND id = 1 LIMIT 1")
+                        + "' AND (id = 1 OR last_error IS NULL OR last_error <> '" + NewRow.UNCONFIRMED + "')"
+                        + " OR cluster_id IS NULL AND id = 1"
+                        + connection.dialect().limit(1))
                 != null;
     }
 
@@ -69,8 +81,8 @@ final class TableIdentity {
 
     static SentBatch grants(RelayConnection connection, UUID cluster) throws SQLException {
         List<Long> ids = new ArrayList<>();
-        try (ResultSet result = connection.query(
-                "SELECT id FROM ngrid_outbox WHERE destination = '' AND cluster_id = '" + cluster + "'")) {
+        try (ResultSet result = connection.query("SELECT id FROM ngrid_outbox WHERE destination = '"
+                + Row.NO_DESTINATION + "' AND cluster_id = '" + cluster + "'")) {
             while (result.next()) {
                 ids.add(result.getLong(1));
             }

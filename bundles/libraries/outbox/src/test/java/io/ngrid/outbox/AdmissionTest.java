@@ -25,10 +25,12 @@ import java.util.Deque;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which clusters a table serves, and what a call does without a quorum. */
+@Tag("database")
 class AdmissionTest {
     @TempDir
     Path directory;

@@ -10,11 +10,13 @@ import io.ngrid.testing.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** H2 writes its commits periodically, so a copy of its open file is what a crash of its process would leave. */
+@Tag("database")
 class H2FileTest {
     @ParameterizedTest
     @ValueSource(strings = {"sa", "limited"})

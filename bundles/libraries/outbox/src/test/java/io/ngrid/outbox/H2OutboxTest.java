@@ -32,6 +32,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract on H2, and the behaviour that does not depend on the database. */
 class H2OutboxTest extends OutboxContract {
@@ -62,6 +64,19 @@ class H2OutboxTest extends OutboxContract {
         long b = probe.getVersioned("b").version();
         assertThat(probe.getVersioned("c").version() - b)
                 .isEqualTo(b - probe.getVersioned("a").version());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Oracle", "MSSQLServer", "PostgreSQL", "MySQL", "STRICT"})
+    void aCompatibilityModeWorks(String mode) throws Exception {
+        try (Database other = new Database("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=" + mode, "h2.sql")) {
+            other.createTables();
+            Outbox outbox = start(node, other.pool);
+            other.commit(connection -> outbox.offer(connection, jobs, "a", key("k")));
+
+            await().until(() -> jobs.contains("a") && other.rows() == 0);
+            outbox.close();
+        }
     }
 
     @Test

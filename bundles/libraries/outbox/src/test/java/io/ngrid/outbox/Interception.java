@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ interface Interception {
             return result instanceof Statement statement ? proxy(Statement.class, statement, executions) : result;
         };
         return wrapping(source, connections);
+    }
+
+    static DataSource routing(Supplier<DataSource> target) {
+        return proxy(DataSource.class, target, (method, call) -> target.get().getConnection());
     }
 
     static DataSource refusing(SQLException failure) {

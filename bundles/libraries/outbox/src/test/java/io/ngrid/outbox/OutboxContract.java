@@ -3,6 +3,7 @@ package io.ngrid.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.ngrid.api.Codecs;
@@ -335,6 +336,10 @@ abstract class OutboxContract {
             await().until(() -> !database.column("SELECT id FROM ngrid_outbox WHERE attempts > 1")
                     .isEmpty());
             assertThat(status().refusedRows()).isOne();
+            assertThat(database.column("SELECT last_error FROM ngrid_outbox WHERE attempts > 1"))
+                    .singleElement()
+                    .asString()
+                    .contains("capacity.bytes");
             assertThat(log.linesWith("cannot send the row"))
                     .singleElement()
                     .asString()
@@ -524,11 +529,14 @@ abstract class OutboxContract {
             stopped.close();
             offerAll(stopped, lost.queue("jobs", Codecs.string()), numbers(3));
         }
-        database.execute("UPDATE ngrid_outbox SET created_at = created_at - 61000");
+        database.execute("UPDATE ngrid_outbox SET created_at = created_at - 61000, retry_at = 1");
         try (LogCapture log = LogCapture.start()) {
             var _ = start();
             await().until(() -> !log.linesWith("another cluster").isEmpty());
             assertThat(status().rows()).isEqualTo(3);
+            assertThat(status().refusedRows())
+                    .as("only the own cluster's count")
+                    .isZero();
             assertThat(jobs).isEmpty();
             database.execute(log.linesWith("another cluster").get(0).replaceFirst(".*run: ", ""));
         }
@@ -560,6 +568,43 @@ abstract class OutboxContract {
         offerAll(outbox, jobs, List.of("own"));
         awaitRows(0);
         assertThat(content(jobs)).containsExactly("routed", "own");
+    }
+
+    @Test
+    void aCopyOfTheTablesNeedsItsOwnRelayAndIdentity() throws Exception {
+        Outbox outbox = start();
+        try (Database copy = createDatabase()) {
+            copy.createTables();
+            copy.execute("INSERT INTO ngrid_outbox_id VALUES (1, " + status().table() + ")");
+            copy.commit(connection -> assertHasNoRelay(() -> outbox.offer(connection, jobs, "no relay")));
+
+            Outbox ofCopy = start(node, copy.pool);
+            copy.commit(connection -> assertThatThrownBy(() -> ofCopy.offer(connection, jobs, "same identity"))
+                    .hasMessageContaining("in the copy"));
+
+            copy.execute("DELETE FROM ngrid_outbox_id");
+            copy.commit(connection -> ofCopy.offer(connection, jobs, "a"));
+            await().until(() -> jobs.contains("a") && copy.rows() == 0);
+            assertThat(content(jobs)).containsExactly("a");
+            ofCopy.close();
+        }
+    }
+
+    @Test
+    void aRelayReportsThatItsDataSourceLeadsElsewhere() throws Exception {
+        try (Database other = createDatabase()) {
+            other.createTables();
+            AtomicBoolean moved = new AtomicBoolean();
+            Outbox outbox = start(node, Interception.routing(() -> moved.get() ? other.pool : database.pool));
+            moved.set(true);
+            await().until(() -> String.valueOf(status().problem()).contains("has led to"));
+            offerAll(outbox, jobs, List.of("a"));
+
+            moved.set(false);
+            awaitRows(0);
+            assertThat(content(jobs)).containsExactly("a");
+            assertThat(other.column("SELECT id FROM ngrid_outbox_id")).isEmpty();
+        }
     }
 
     /** The call holds the only connection, so the relay cannot look at the tables first. */

@@ -56,7 +56,7 @@ abstract class ServerContract extends OutboxContract {
         long before = rowsRead();
         AtomicInteger counts = new AtomicInteger();
         Outbox outbox = start(node, Interception.of(database.pool, (sql, call) -> {
-            counts.addAndGet(sql.contains("COUNT(retry_at)") || sql.contains("o.id > ") ? 1 : 0);
+            counts.addAndGet(sql.contains("MIN(created_at)") || sql.contains("o.id > ") ? 1 : 0);
             return call.call();
         }));
         await().until(() -> content(jobs).size() == count);
