@@ -7,6 +7,7 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Outboxes;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -176,8 +177,9 @@ final class Admission {
         if (Outboxes.isTestCluster(cluster)) {
             return true;
         }
-        // A single voter is its own quorum, and is what an instance without its peers becomes.
-        boolean mayAssume = node.members().size() > 1 && !new Decision(table, cluster, false).equals(decision);
+        // The only voter is its own quorum, and is what an instance without its peers becomes.
+        boolean isAlone = node.members().equals(List.of(node.id()));
+        boolean mayAssume = !isAlone && !new Decision(table, cluster, false).equals(decision);
         if (mayAssume && !node.canServe()) {
             return false;
         }

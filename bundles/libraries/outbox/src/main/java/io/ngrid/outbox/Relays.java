@@ -81,6 +81,7 @@ final class Relays {
             Table other = each.servingTable(cluster);
             return !each.equals(asking)
                     && other != null
+                    && other.equals(each.table()) // otherwise both have been replaced, as by a restore of the database
                     && other.identity() == table.identity()
                     && !other.equals(table);
         });

@@ -237,6 +237,24 @@ class AdmissionTest {
     }
 
     @Test
+    void aLearnerDoesNotNeedItsOnlyVoter() throws Exception {
+        TestCluster cluster = cluster("learner", 2);
+        cluster.with(config -> config.peers(cluster.addresses(1)));
+        NGridNode voter = cluster.start(1);
+        try (Outbox outbox = Outbox.start(voter, database.pool)) {
+            assertRelays(outbox, voter, "a");
+        }
+        cluster.start(2).catchUp();
+        cluster.stop(1);
+        NGridNode learner = cluster.start(2);
+        offer(start(learner), learner, "b");
+
+        cluster.start(1);
+        await().until(() -> database.rows() == 0);
+        assertThat(content(jobs(learner))).containsExactly("a", "b");
+    }
+
+    @Test
     void aCallWithoutAQuorumAdmitsNoOtherCluster() throws Exception {
         useWithAnotherCluster();
         TestCluster cluster = cluster("other", 2).start().awaitReady();

@@ -141,6 +141,19 @@ class PostgresqlOutboxTest extends ServerContract {
         }
     }
 
+    /** A restored table has its identity, but another OID. */
+    @Test
+    void twoRelaysContinueOnARestoredTable() throws Exception {
+        Outbox outbox = start();
+        var _ = start();
+        database.execute("CREATE TABLE restored AS SELECT * FROM ngrid_outbox_id; DROP TABLE ngrid_outbox_id;"
+                + " ALTER TABLE restored RENAME TO ngrid_outbox_id");
+
+        offerAll(outbox, jobs, List.of("a"));
+        awaitRows(0);
+        assertThat(content(jobs)).containsExactly("a");
+    }
+
     @Test
     void aSchemaWithoutARelayIsRefused() throws Exception {
         Outbox outbox = start();
