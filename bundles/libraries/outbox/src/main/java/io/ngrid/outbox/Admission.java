@@ -116,7 +116,7 @@ final class Admission {
 
     /** Two tables with one identity would overwrite each other's record of the last batch, and so repeat rows. */
     private void requireOriginal(Table table, UUID cluster) {
-        Location original = Relays.originalOf(table, cluster, this);
+        Location original = Relays.originalOf(table, location, cluster);
         if (original != null) {
             throw new ConfigurationException("the outbox's tables in " + location + " have the same ID as those in "
                     + original + ", so one pair is a copy; empty ngrid_outbox and ngrid_outbox_id in the copy");

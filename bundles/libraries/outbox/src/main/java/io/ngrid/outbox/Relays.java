@@ -75,17 +75,23 @@ final class Relays {
                 failure);
     }
 
-    /** The location of another relay's table that has the same identity and serves the cluster; null if there is none. */
-    static @Nullable Location originalOf(Table table, UUID cluster, Admission asking) {
-        RelayThread relay = first(RUNNING, each -> {
-            Table other = each.servingTable(cluster);
-            return !each.equals(asking)
-                    && other != null
-                    && other.equals(each.table()) // otherwise both have been replaced, as by a restore of the database
+    /**
+     * The location of another relay's table that has the same identity and serves the cluster; null if there is none. Under the same name, it is
+     * this table before a restore of the database.
+     */
+    static @Nullable Location originalOf(Table table, @Nullable Location own, UUID cluster) {
+        for (RelayThread relay : RUNNING) {
+            Table other = relay.admission().servingTable(cluster);
+            Location location = relay.admission().location();
+            if (other != null
+                    && location != null
                     && other.identity() == table.identity()
-                    && !other.equals(table);
-        });
-        return relay == null ? null : relay.admission().location();
+                    && !other.equals(table)
+                    && (own == null || !own.name().equals(location.name()))) {
+                return location;
+            }
+        }
+        return null;
     }
 
     /** The location decides for a table whose identity is missing or new. */

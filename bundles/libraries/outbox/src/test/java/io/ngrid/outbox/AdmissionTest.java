@@ -239,7 +239,7 @@ class AdmissionTest {
     @Test
     void aLearnerDoesNotNeedItsOnlyVoter() throws Exception {
         TestCluster cluster = cluster("learner", 2);
-        cluster.with(config -> config.peers(cluster.addresses(1)));
+        cluster.with(config -> config.peers(cluster.addresses(1)).insecure(true));
         NGridNode voter = cluster.start(1);
         try (Outbox outbox = Outbox.start(voter, database.pool)) {
             assertRelays(outbox, voter, "a");
