@@ -2,6 +2,7 @@ package io.ngrid.node.management;
 
 import io.ngrid.api.Printable;
 import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.api.consumer.Passwords;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.NodeStatus;
@@ -31,7 +32,7 @@ final class StalledOutboxes {
     private static NodeCondition ofRelay(Outboxes.Status outbox) {
         String problem = outbox.problem();
         if (problem != null) {
-            return condition("An outbox has been unable to send for " + PERIOD + ": " + problem);
+            return condition("An outbox has been unable to send for " + PERIOD + ": " + Passwords.mask(problem));
         }
         return condition("The relay of an outbox has waited for " + PERIOD
                         + " in a call to its database or the cluster.")
