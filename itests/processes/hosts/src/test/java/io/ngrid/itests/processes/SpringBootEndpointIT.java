@@ -78,6 +78,7 @@ class SpringBootEndpointIT {
                 "com.example.OrderService",
                 "--server.port=" + ports[0],
                 "--ngrid.port=" + ports[1],
+                "--ngrid.data.directory=ngrid-data",
                 "--management.endpoints.web.exposure.include=*"));
         command.addAll(List.of(properties));
         Path log = directory.resolve("log");

@@ -32,6 +32,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Main {
     public record Order(String item, int quantity) {}
 
+    private static final Codec<Order> JSON = JsonCodecs.of(Order.class);
+
+    /** A node shows the fields of an element only while the application references its codec. */
+    private static final Codec<Order> KRYO = Codecs.kryo(Main.class.getClassLoader(), Order.class);
+
     private final NGridNode node;
     private final List<String> handled = new CopyOnWriteArrayList<>();
 
@@ -79,9 +84,7 @@ public final class Main {
     }
 
     private String act(String action, String name, String codecName) throws InterruptedException {
-        Codec<Order> codec = codecName.equals("json")
-                ? JsonCodecs.of(Order.class)
-                : Codecs.kryo(Main.class.getClassLoader(), Order.class);
+        Codec<Order> codec = codecName.equals("json") ? JSON : KRYO;
         Order order = new Order("tea", 3);
         switch (action) {
             case "put" -> node.map(name, Codecs.string(), codec).put("first", order);
