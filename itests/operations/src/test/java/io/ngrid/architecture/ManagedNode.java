@@ -56,6 +56,8 @@ final class ManagedNode implements AutoCloseable {
         SETTINGS,
         DELETION,
         LOCKS,
+        /** Every restore raises the fencing tokens. To choose their floor is also a change of the locks. */
+        TOKENS,
         CONNECTIONS,
         /** A single node refuses most of these changes, so the effect is that the request has reached it and is audited. */
         CLUSTER
@@ -269,7 +271,13 @@ final class ManagedNode implements AutoCloseable {
                                 .filter(event -> event.action().equals("element-delete-damaged"))
                                 .toList(),
                         Effect.LOCKS,
-                        List.of(tokens, locks),
+                        List.of(
+                                locks,
+                                view.events().stream()
+                                        .filter(event -> event.action().equals("lock-floor") && event.succeeded())
+                                        .toList()),
+                        Effect.TOKENS,
+                        tokens,
                         Effect.CONNECTIONS,
                         gateway.connections().size(),
                         Effect.FILE,

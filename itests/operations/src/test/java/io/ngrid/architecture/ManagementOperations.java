@@ -205,10 +205,10 @@ final class ManagementOperations {
                     "POST schedule/delete schedule=job"),
             row(FILE, "backup DIR/new", "Node.backup DIR/new"),
             // The saved queue and map have a TTL, which the existing ones lack.
-            row(CONTENT, "restore --append DIR/backup", "Node.restore DIR/backup append"),
-            row(CONTENT, "Node.restoreQueue DIR/backup q  append", "Node.restoreMap DIR/backup m  append"),
-            row(CONTENT, "import --append DIR/export", "Node.importLines DIR/export append"),
-            row(CREATION, "restore --queue q --as new DIR/backup", "Node.restoreMap DIR/backup m new fail"),
+            raisingTokens(CONTENT, "restore --append DIR/backup", "Node.restore DIR/backup append"),
+            raisingTokens(CONTENT, "Node.restoreQueue DIR/backup q  append", "Node.restoreMap DIR/backup m  append"),
+            raisingTokens(CONTENT, "import --append DIR/export", "Node.importLines DIR/export append"),
+            raisingTokens(CREATION, "restore --queue q --as new DIR/backup", "Node.restoreMap DIR/backup m new fail"),
             row(
                     SETTINGS,
                     "queue-set --element-ttl 1h q",
@@ -218,7 +218,7 @@ final class ManagementOperations {
             row(DELETION, "queue-delete --force q", "Queue.delete true", "POST queue/delete queue=q force=true"),
             row(DELETION, "map-delete --force m", "Map.delete true", "POST map/delete map=m force=true"),
             row(LOCKS, "lock-break --force held", "Cluster.breakLock held 0", "POST lock/break lock=held"),
-            row(LOCKS, "lock-floor FLOOR", "Cluster.raiseTokens FLOOR"),
+            raisingTokens(LOCKS, "lock-floor FLOOR", "Cluster.raiseTokens FLOOR"),
             row(
                     CLUSTER,
                     "leader-transfer node-2",
@@ -238,6 +238,10 @@ final class ManagementOperations {
 
     private static Row reads(String... calls) {
         return new Row(Set.of(), List.of(calls));
+    }
+
+    private static Row raisingTokens(ManagedNode.Effect effect, String... calls) {
+        return new Row(Set.of(effect, ManagedNode.Effect.TOKENS), List.of(calls));
     }
 
     private static Row row(ManagedNode.Effect effect, String... calls) {

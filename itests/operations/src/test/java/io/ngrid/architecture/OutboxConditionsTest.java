@@ -232,7 +232,7 @@ class OutboxConditionsTest {
 
     private void admit(WatchedNode node) throws SQLException {
         execute("INSERT INTO ngrid_outbox (cluster_id, token, destination, content, created_at) VALUES ('"
-                + node.node.clusterId().orElseThrow() + "', 0, '', '', 0)");
+                + node.node.clusterId().orElseThrow() + "', 0, 'no destination', '0', 0)");
     }
 
     private void makeRowsOld() throws SQLException {
