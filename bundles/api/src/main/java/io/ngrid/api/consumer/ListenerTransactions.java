@@ -45,7 +45,7 @@ public final class ListenerTransactions {
     private final List<ListenerRuns> silentlyRolledBack = new ArrayList<>();
     private boolean wovenRolledBack;
 
-    /** Only the listener's thread uses it. */
+    /** Set before the call, and so before any thread reports a transaction. */
     private @Nullable Class<?> listener;
 
     ListenerTransactions() {}

@@ -66,8 +66,8 @@ final class RelayThread {
     private @Nullable String reportedCluster;
 
     RelayThread(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
-        // A DataSource that routes by a thread-local value must lead all threads of the relay to the same table.
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        // A DataSource that routes by a thread-local value must lead all threads of the relay to the same table.
         ThreadFactory factory = Thread.ofPlatform()
                 .name("ngrid-outbox")
                 .daemon()

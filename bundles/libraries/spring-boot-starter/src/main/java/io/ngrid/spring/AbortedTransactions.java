@@ -3,6 +3,7 @@ package io.ngrid.spring;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
@@ -18,21 +19,20 @@ final class AbortedTransactions {
 
     /** Prepares the check of a JDBC or JPA transaction that has just begun. */
     static void watch(TransactionExecution transaction) {
-        if (transaction instanceof DefaultTransactionStatus status
-                && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
-                && jdbc.hasConnectionHolder()) {
-            DeadlockWatch.install(jdbc.getConnectionHolder());
-        }
+        connectionOf(transaction).ifPresent(DeadlockWatch::install);
     }
 
     /** Checks the connection of a JDBC or JPA transaction, unless Spring itself is going to report a rollback. */
     static void refuseOwnConnection(TransactionExecution transaction) {
-        if (transaction instanceof DefaultTransactionStatus status
-                && !status.isRollbackOnly()
-                && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
-                && jdbc.hasConnectionHolder()) {
-            refuse(jdbc.getConnectionHolder());
-        }
+        connectionOf(transaction).filter(_ -> !transaction.isRollbackOnly()).ifPresent(AbortedTransactions::refuse);
+    }
+
+    private static Optional<ConnectionHolder> connectionOf(TransactionExecution transaction) {
+        return transaction instanceof DefaultTransactionStatus status
+                        && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+                        && jdbc.hasConnectionHolder()
+                ? Optional.of(jdbc.getConnectionHolder())
+                : Optional.empty();
     }
 
     /** Throws if a resource of a transaction is such a connection. */
