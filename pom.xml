@@ -37,6 +37,7 @@
 
     <!-- The bundles that consumers import are versioned separately, because a new api jar restarts every consumer. -->
     <ngrid.api.version>1.13.0</ngrid.api.version>
+    <ngrid.runtime.version>1.13.0</ngrid.runtime.version>
     <ngrid.services.version>1.13.0</ngrid.services.version>
     <ngrid.jms.version>1.13.0</ngrid.jms.version>
     <ngrid.camel.version>1.13.0</ngrid.camel.version>
@@ -166,6 +167,11 @@
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-api</artifactId>
         <version>${ngrid.api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-runtime</artifactId>
+        <version>${ngrid.runtime.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>

@@ -23,6 +23,7 @@
   <modules>
     <module>codecs/kryo</module>
     <module>api</module>
+    <module>runtime</module>
     <module>spi</module>
     <module>transport</module>
     <module>election</module>

@@ -25,6 +25,10 @@
       <artifactId>ngrid-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.cm</artifactId>
       <scope>provided</scope>

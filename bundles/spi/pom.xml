@@ -24,6 +24,10 @@
       <artifactId>ngrid-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -40,5 +40,10 @@
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-node</artifactId>
     </dependency>
     <dependency>

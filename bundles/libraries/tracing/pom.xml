@@ -26,6 +26,10 @@
       <artifactId>ngrid-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
       <version>${opentelemetry.version}</version>

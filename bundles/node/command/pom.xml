@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spi</artifactId>
     </dependency>
     <dependency>

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spi</artifactId>
     </dependency>
     <dependency>

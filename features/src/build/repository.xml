@@ -25,6 +25,7 @@
 
     <publish group="codecs" module="kryo" version="${ngrid.kryo.version}"/>
     <publish module="api" version="${ngrid.api.version}"/>
+    <publish module="runtime" version="${ngrid.runtime.version}"/>
     <publish module="services" version="${ngrid.services.version}"/>
     <publish module="spi"/>
     <publish module="transport"/>

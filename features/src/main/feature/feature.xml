@@ -134,6 +134,7 @@
     <!-- A dependency, so that NGrid and its consumers agree on one Kryo if the container has another. -->
     <bundle dependency="true">mvn:io.ngrid/ngrid-kryo/${ngrid.kryo.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-api/${ngrid.api.version}</bundle>
+    <bundle>mvn:io.ngrid/ngrid-runtime/${ngrid.runtime.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-spi/${project.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-transport/${project.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-election/${project.version}</bundle>

@@ -1,6 +1,6 @@
 package io.ngrid.api;
 
-import io.ngrid.api.consumer.Consumption;
+import io.ngrid.api.provider.WorkerProvider;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -261,7 +261,7 @@ public interface Delivery<E> {
      * @since 1.5
      */
     static Optional<Delivery<?>> current() {
-        return Consumption.currentDelivery();
+        return WorkerProvider.find().flatMap(WorkerProvider::currentDelivery);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.ngrid.api;
 
-import io.ngrid.api.consumer.Consumption;
+import io.ngrid.api.provider.WorkerProvider;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -24,7 +24,10 @@ public interface QueueConsumer extends AutoCloseable {
      */
     static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
-        return Consumption.start(queue, settings, listener);
+        return WorkerProvider.find()
+                .orElseThrow(() -> new IllegalStateException("cannot start a worker without NGrid's runtime;"
+                        + " add the dependency io.ngrid:ngrid, or in Karaf install the feature ngrid"))
+                .start(queue, settings, listener);
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.TraceHook;
-import io.ngrid.api.consumer.Tracing;
+import io.ngrid.runtime.TraceHook;
+import io.ngrid.runtime.Tracing;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.QueueAdmin;
-import io.ngrid.api.consumer.WorkerDelivery;
+import io.ngrid.runtime.WorkerDelivery;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.BundleWrites;
+import io.ngrid.runtime.BundleWrites;
 import java.util.List;
 
 /** The receiver of proxied calls, resolved per node. */

@@ -2,8 +2,8 @@ package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.api.consumer.BundleAware;
-import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.runtime.BundleAware;
+import io.ngrid.runtime.EntryLeases;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.held.HeldEntries;
 import java.util.function.Function;

@@ -2,8 +2,8 @@ package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.BundleWrites;
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.BundleWrites;
+import io.ngrid.runtime.ContainerProblem;
 import io.ngrid.spi.callback.TaskTimer;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;

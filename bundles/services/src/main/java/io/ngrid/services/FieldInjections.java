@@ -1,7 +1,7 @@
 package io.ngrid.services;
 
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;

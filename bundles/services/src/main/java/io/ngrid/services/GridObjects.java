@@ -5,7 +5,7 @@ import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.api.StorageFullException;
-import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.util.Collection;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.settings.RefusedFiles;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.ngrid.services;
 
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem;
 import io.ngrid.spi.settings.ConfigFile;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.api.consumer.QueueDeletedException;
+import io.ngrid.runtime.QueueDeletedException;
 import io.ngrid.spi.settings.ClassEntry;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;

@@ -5,7 +5,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
-import io.ngrid.api.consumer.BatchLimits;
+import io.ngrid.runtime.worker.BatchLimits;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.ListenerSettings;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.ResumableMap;
+import io.ngrid.runtime.ResumableMap;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.Threads;
 import java.time.Duration;

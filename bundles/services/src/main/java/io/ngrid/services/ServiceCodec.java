@@ -4,7 +4,7 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.ValueUpdate;
-import io.ngrid.api.consumer.CodecUnavailableException;
+import io.ngrid.runtime.CodecUnavailableException;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.ngrid.services;
 
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.ContainerProblem;
-import io.ngrid.api.consumer.ContainerProblem.Kind;
+import io.ngrid.runtime.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem.Kind;
 import io.ngrid.spi.settings.SettingsDiff;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.SingletonRegistration;
-import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.settings.SingletonSettings;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

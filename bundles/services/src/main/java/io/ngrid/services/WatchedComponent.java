@@ -1,6 +1,6 @@
 package io.ngrid.services;
 
-import io.ngrid.api.consumer.BundleWrites;
+import io.ngrid.runtime.BundleWrites;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

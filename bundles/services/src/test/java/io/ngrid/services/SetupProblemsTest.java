@@ -11,7 +11,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package io.ngrid.simulation;
 
 import static io.ngrid.simulation.Text.bytes;
 
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Lease;
-import io.ngrid.api.consumer.EntryLeases.Owner;
-import io.ngrid.api.consumer.EntryLeases.Renewal;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.OwnerAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.EntryLeases.Lease;
+import io.ngrid.runtime.EntryLeases.Owner;
+import io.ngrid.runtime.EntryLeases.Renewal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

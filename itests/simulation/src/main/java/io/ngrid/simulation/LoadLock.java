@@ -1,8 +1,8 @@
 package io.ngrid.simulation;
 
-import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.runtime.LeaseTimer;
 import java.util.UUID;
 
 /** A lock that a node holds and renews during a {@link LoadSimulation}. */

@@ -2,7 +2,6 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
@@ -10,6 +9,7 @@ import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.runtime.LeaseTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -3,7 +3,7 @@ package io.ngrid.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.ngrid.api.consumer.FailureReason;
+import io.ngrid.runtime.FailureReason;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.runtime.Outboxes;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;

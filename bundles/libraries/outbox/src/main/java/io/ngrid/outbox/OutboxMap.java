@@ -4,7 +4,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.runtime.Outboxes;
 
 /** The cluster's map with an entry for each table that serves it. The value is the table's last {@link SentBatch}. */
 final class OutboxMap {

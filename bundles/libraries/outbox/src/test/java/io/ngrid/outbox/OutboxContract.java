@@ -18,7 +18,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.runtime.Outboxes;
 import io.ngrid.testing.TestNode;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.testlog.LogCapture;

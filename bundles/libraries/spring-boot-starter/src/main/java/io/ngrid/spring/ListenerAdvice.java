@@ -1,8 +1,8 @@
 package io.ngrid.spring;
 
 import io.ngrid.api.QueueListener;
-import io.ngrid.api.consumer.ListenerProxies;
-import io.ngrid.api.consumer.ListenerRuns;
+import io.ngrid.runtime.worker.ListenerProxies;
+import io.ngrid.runtime.worker.ListenerRuns;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;

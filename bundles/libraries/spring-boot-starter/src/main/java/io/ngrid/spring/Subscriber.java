@@ -11,7 +11,7 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
-import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.settings.ListenerSettings;

@@ -1,8 +1,8 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.consumer.ListenerTransactions;
-import io.ngrid.api.consumer.ListenerTransactions.Outcome;
-import io.ngrid.api.consumer.ListenerTransactions.Transaction;
+import io.ngrid.runtime.worker.ListenerTransactions;
+import io.ngrid.runtime.worker.ListenerTransactions.Outcome;
+import io.ngrid.runtime.worker.ListenerTransactions.Transaction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;

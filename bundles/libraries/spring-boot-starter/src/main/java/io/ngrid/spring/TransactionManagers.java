@@ -1,7 +1,7 @@
 package io.ngrid.spring;
 
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.api.consumer.ListenerTransactions;
+import io.ngrid.runtime.worker.ListenerTransactions;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;

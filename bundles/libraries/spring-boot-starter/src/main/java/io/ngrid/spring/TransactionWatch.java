@@ -1,6 +1,6 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.consumer.ListenerTransactions;
+import io.ngrid.runtime.worker.ListenerTransactions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

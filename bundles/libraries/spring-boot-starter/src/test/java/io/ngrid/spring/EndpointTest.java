@@ -9,7 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
-import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.admin.Operations;
 import io.ngrid.spring.ActuatorApplication.Reply;
 import io.ngrid.spring.ManualPage.Script;

@@ -5,7 +5,7 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.runtime.BundleAware;
 import java.util.Set;
 
 /** The AMQP server of a test node. Only this class needs the optional dependency {@code ngrid-amqp}. */

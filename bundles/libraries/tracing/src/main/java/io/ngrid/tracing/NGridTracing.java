@@ -1,6 +1,6 @@
 package io.ngrid.tracing;
 
-import io.ngrid.api.consumer.Tracing;
+import io.ngrid.runtime.Tracing;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.Objects;
 

@@ -1,6 +1,6 @@
 package io.ngrid.tracing;
 
-import io.ngrid.api.consumer.TraceHook;
+import io.ngrid.runtime.TraceHook;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.StatusCode;

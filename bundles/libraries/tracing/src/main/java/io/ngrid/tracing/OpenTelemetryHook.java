@@ -1,7 +1,7 @@
 package io.ngrid.tracing;
 
 import io.ngrid.api.Names;
-import io.ngrid.api.consumer.TraceHook;
+import io.ngrid.runtime.TraceHook;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;

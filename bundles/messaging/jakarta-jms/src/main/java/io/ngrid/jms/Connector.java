@@ -1,7 +1,7 @@
 package io.ngrid.jms;
 
-import io.ngrid.api.consumer.BundleWrites;
 import io.ngrid.jms.provider.SingleUseFactory;
+import io.ngrid.runtime.BundleWrites;
 import jakarta.jms.JMSException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.ngrid.jms;
 
 import io.ngrid.api.NoQuorumException;
-import io.ngrid.api.consumer.BundleWrites;
 import io.ngrid.jms.provider.NGridProvider;
+import io.ngrid.runtime.BundleWrites;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.ngrid.jms;
 
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.BundleWrites;
+import io.ngrid.runtime.BundleWrites;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSRuntimeException;
 import java.lang.reflect.InvocationHandler;

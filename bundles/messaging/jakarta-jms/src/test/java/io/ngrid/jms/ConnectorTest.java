@@ -3,7 +3,7 @@ package io.ngrid.jms;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.NoQuorumException;
-import io.ngrid.api.consumer.BundleWrites;
+import io.ngrid.runtime.BundleWrites;
 import io.ngrid.spi.settings.ConfigFile;
 import java.io.IOException;
 import java.net.InetAddress;

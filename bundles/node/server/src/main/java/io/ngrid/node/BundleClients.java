@@ -1,9 +1,9 @@
 package io.ngrid.node;
 
-import io.ngrid.api.consumer.BundleWrites;
 import io.ngrid.node.client.AtomicSteps;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.runtime.BundleWrites;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.held.EntryOwner;
 import io.ngrid.spi.held.HeldEntries;

@@ -2,11 +2,11 @@ package io.ngrid.node;
 
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.lock.NodeLocks;
 import io.ngrid.node.client.topic.TemporaryQueues;
 import io.ngrid.node.loop.NodeDependencies;
+import io.ngrid.runtime.worker.Workers;
 
 /**
  * A node with the parts that {@code ngrid-testing} controls. This is not an API, and can change in any release.

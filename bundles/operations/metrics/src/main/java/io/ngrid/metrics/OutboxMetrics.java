@@ -1,6 +1,6 @@
 package io.ngrid.metrics;
 
-import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.runtime.Outboxes;
 import java.util.List;
 
 /** The metrics of the outboxes in this process, over all of their tables. */

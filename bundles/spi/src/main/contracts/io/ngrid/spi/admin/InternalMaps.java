@@ -1,6 +1,6 @@
 package io.ngrid.spi.admin;
 
-import io.ngrid.api.consumer.Outboxes;
+import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.view.Schedules;
 

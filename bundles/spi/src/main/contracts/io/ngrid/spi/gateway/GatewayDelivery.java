@@ -23,7 +23,7 @@ public interface GatewayDelivery {
     boolean neverExpires();
 
     /**
-     * See {@link io.ngrid.api.consumer.WorkerDelivery#startRenewal}.
+     * See {@link io.ngrid.runtime.WorkerDelivery#startRenewal}.
      *
      * @param lease the new lease
      * @param timeout the timeout of the call

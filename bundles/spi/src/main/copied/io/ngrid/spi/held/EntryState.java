@@ -1,9 +1,9 @@
 package io.ngrid.spi.held;
 
 import io.ngrid.api.LossPolicy;
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Lease;
-import io.ngrid.api.consumer.EntryLeases.Stored;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.EntryLeases.Lease;
+import io.ngrid.runtime.EntryLeases.Stored;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

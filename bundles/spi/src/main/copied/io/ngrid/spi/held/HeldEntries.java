@@ -1,6 +1,6 @@
 package io.ngrid.spi.held;
 
-import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.runtime.EntryLeases;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.LogLimiter;
 import io.ngrid.spi.callback.TaskTimer;

@@ -1,8 +1,8 @@
 package io.ngrid.spi.held;
 
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Lease;
-import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.EntryLeases.Lease;
+import io.ngrid.runtime.LeaseTimer;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.ngrid.spi.held;
 
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Lease;
-import io.ngrid.api.consumer.EntryLeases.Renewal;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.EntryLeases.Lease;
+import io.ngrid.runtime.EntryLeases.Renewal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.ngrid.spi.held;
 
-import io.ngrid.api.consumer.EntryLeases;
+import io.ngrid.runtime.EntryLeases;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;

@@ -2,14 +2,14 @@ package io.ngrid.spi.held;
 
 import static io.ngrid.api.LossPolicy.GIVE_UP;
 import static io.ngrid.api.LossPolicy.HOLD_AGAIN;
-import static io.ngrid.api.consumer.EntryLeases.ABSENT;
-import static io.ngrid.api.consumer.EntryLeases.ANY_VERSION;
+import static io.ngrid.runtime.EntryLeases.ABSENT;
+import static io.ngrid.runtime.EntryLeases.ANY_VERSION;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.LossPolicy;
-import io.ngrid.api.consumer.EntryLeases.Lease;
-import io.ngrid.api.consumer.EntryLeases.Stored;
+import io.ngrid.runtime.EntryLeases.Lease;
+import io.ngrid.runtime.EntryLeases.Stored;
 import io.ngrid.spi.held.EntryState.Phase;
 import io.ngrid.spi.held.EntryState.Put;
 import org.junit.jupiter.api.Test;

@@ -585,7 +585,7 @@ public final class Mutants {
             Mutant.of(
                     "83",
                     "a holder adds the margin to its lease",
-                    "api/src/main/java/io/ngrid/api/consumer/LeaseTimer.java",
+                    "runtime/src/main/java/io/ngrid/runtime/LeaseTimer.java",
                     "leaseNanos - leaseNanos / MARGINS_PER_LEASE",
                     "leaseNanos + leaseNanos / MARGINS_PER_LEASE"),
             Mutant.of(

@@ -11,7 +11,7 @@ import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.consumer.WorkerDelivery;
+import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.api.Delivery;
-import io.ngrid.api.consumer.WorkerDelivery;
+import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import org.apache.qpid.protonj2.types.Binary;
 import org.jspecify.annotations.Nullable;

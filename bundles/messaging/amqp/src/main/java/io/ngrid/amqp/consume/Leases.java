@@ -6,7 +6,7 @@ import io.ngrid.amqp.link.Client;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.time.Duration;

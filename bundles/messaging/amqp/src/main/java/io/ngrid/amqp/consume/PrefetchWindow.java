@@ -2,7 +2,7 @@ package io.ngrid.amqp.consume;
 
 import io.ngrid.amqp.link.Dialect;
 import io.ngrid.amqp.link.Loop;
-import io.ngrid.api.consumer.LimitedPrefetch;
+import io.ngrid.runtime.LimitedPrefetch;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.function.LongSupplier;

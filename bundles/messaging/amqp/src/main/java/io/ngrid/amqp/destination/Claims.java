@@ -2,7 +2,7 @@ package io.ngrid.amqp.destination;
 
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.gateway.GatewayNode;

@@ -8,7 +8,7 @@ import io.ngrid.amqp.AmqpServer;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.BundleAware;
+import io.ngrid.runtime.BundleAware;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;

@@ -45,7 +45,7 @@ public final class CatalogClient {
         define(new CatalogAction.DeleteQueue(Names.ofTopic(name), "", force));
     }
 
-    /** See {@link io.ngrid.api.consumer.BundleAware#ensureSubscription}. */
+    /** See {@link io.ngrid.runtime.BundleAware#ensureSubscription}. */
     public void subscribe(QueueSettings requested) {
         client.selectors().check(new CatalogAction.CreateQueue(requested));
         QueueSettings existing = settings(requested.name());

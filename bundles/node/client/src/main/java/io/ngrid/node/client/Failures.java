@@ -11,12 +11,12 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.api.SubscriptionFullException;
-import io.ngrid.api.consumer.QueueDeletedException;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
+import io.ngrid.runtime.QueueDeletedException;
 import org.jspecify.annotations.Nullable;
 
 /**

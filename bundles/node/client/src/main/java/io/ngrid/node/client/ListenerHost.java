@@ -1,7 +1,7 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.NGridNode;
-import io.ngrid.api.consumer.Workers;
+import io.ngrid.runtime.worker.Workers;
 import java.util.function.Predicate;
 
 /** A node whose listeners can be closed by the container that loaded their classes. */

@@ -3,11 +3,11 @@ package io.ngrid.node.client;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.api.consumer.SettingsDeclaration;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.state.CatalogLimit;
 import io.ngrid.node.state.DeclarationHistory;
 import io.ngrid.node.state.GridState;
+import io.ngrid.runtime.SettingsDeclaration;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.settings.Topics;
@@ -66,7 +66,7 @@ public final class NodeDeclarations {
         started = new Started(audit, new RunningNodes(client.node(), connected, timer), timeoutNanos, timer);
     }
 
-    /** See {@link io.ngrid.api.consumer.BundleAware#declare}. */
+    /** See {@link io.ngrid.runtime.BundleAware#declare}. */
     public SettingsDeclaration declare(Object settings, List<String> keys, String declarer, String source) {
         ActiveDeclaration added =
                 add(objectOf(settings), new Declaration(onThisNode(declarer), null, List.copyOf(keys)), source);

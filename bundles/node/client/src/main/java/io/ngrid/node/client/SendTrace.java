@@ -1,11 +1,11 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.consumer.TraceHook;
-import io.ngrid.api.consumer.Tracing;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
+import io.ngrid.runtime.TraceHook;
+import io.ngrid.runtime.Tracing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

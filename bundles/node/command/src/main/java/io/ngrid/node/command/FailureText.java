@@ -1,6 +1,6 @@
 package io.ngrid.node.command;
 
-import io.ngrid.api.consumer.StackTraceText;
+import io.ngrid.runtime.StackTraceText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

@@ -1,7 +1,7 @@
 package io.ngrid.node.command;
 
-import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.runtime.EntryLeases.Lease;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -1,8 +1,8 @@
 package io.ngrid.node.command;
 
-import io.ngrid.api.consumer.EntryLeases.Owner;
-import io.ngrid.api.consumer.EntryLeases.Renewal;
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.runtime.EntryLeases.Owner;
+import io.ngrid.runtime.EntryLeases.Renewal;
 import java.util.List;
 import java.util.UUID;
 

@@ -1,7 +1,7 @@
 package io.ngrid.node.management;
 
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ public final class OwnConditions {
         sources.add(source);
     }
 
-    /** See {@link io.ngrid.api.consumer.BundleAware#reportProblems}. */
+    /** See {@link io.ngrid.runtime.BundleAware#reportProblems}. */
     public void setContainer(Supplier<List<ContainerProblem>> problems) {
         container = problems;
     }

@@ -1,6 +1,6 @@
 package io.ngrid.node.management;
 
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.SetupProblem;

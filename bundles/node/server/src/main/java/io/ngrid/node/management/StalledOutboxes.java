@@ -1,8 +1,8 @@
 package io.ngrid.node.management;
 
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.Outboxes;
-import io.ngrid.api.consumer.Passwords;
+import io.ngrid.runtime.Outboxes;
+import io.ngrid.runtime.Passwords;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.NodeStatus;

@@ -1,13 +1,13 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.DeliveryId;
-import io.ngrid.api.consumer.Standing;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.runtime.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,8 +1,6 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.MapEvent;
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
@@ -13,6 +11,8 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.EntryLeases.Lease;
 import io.ngrid.spi.ReplayLevels;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

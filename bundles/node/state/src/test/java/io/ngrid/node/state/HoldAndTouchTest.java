@@ -6,13 +6,13 @@ import static io.ngrid.node.state.TestGrid.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.EntryLeases.Lease;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.EntryLeases.Lease;
 import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

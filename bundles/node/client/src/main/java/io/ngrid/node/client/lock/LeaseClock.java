@@ -1,6 +1,6 @@
 package io.ngrid.node.client.lock;
 
-import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.runtime.LeaseTimer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

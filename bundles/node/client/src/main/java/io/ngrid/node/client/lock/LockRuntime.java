@@ -1,8 +1,8 @@
 package io.ngrid.node.client.lock;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.callback.Threads;

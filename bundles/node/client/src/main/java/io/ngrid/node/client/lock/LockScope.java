@@ -8,7 +8,7 @@ import io.ngrid.api.Names;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.Printable;
 import io.ngrid.api.SingletonRegistration;
-import io.ngrid.api.consumer.BundleWrites;
+import io.ngrid.runtime.BundleWrites;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

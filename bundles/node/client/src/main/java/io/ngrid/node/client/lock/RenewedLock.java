@@ -2,9 +2,9 @@ package io.ngrid.node.client.lock;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.HeldLock;
-import io.ngrid.api.consumer.LeaseTimer;
 import io.ngrid.node.client.LossCallback;
 import io.ngrid.node.command.LockAction;
+import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;

@@ -1,6 +1,5 @@
 package io.ngrid.node.client.map;
 
-import io.ngrid.api.consumer.EntryLeases;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
@@ -12,6 +11,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.runtime.EntryLeases;
 import io.ngrid.spi.Configuration;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package io.ngrid.node.client.map;
 
 import io.ngrid.api.CodecException;
-import io.ngrid.api.consumer.CodecUnavailableException;
+import io.ngrid.runtime.CodecUnavailableException;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Names;
-import io.ngrid.api.consumer.FailureReason;
-import io.ngrid.api.consumer.TraceLimiter;
+import io.ngrid.runtime.FailureReason;
+import io.ngrid.runtime.TraceLimiter;
 import io.ngrid.spi.Backoff;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

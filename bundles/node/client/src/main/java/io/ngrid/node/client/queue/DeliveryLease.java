@@ -2,11 +2,11 @@ package io.ngrid.node.client.queue;
 
 import static io.ngrid.node.state.DeliveryStanding.UNKNOWN;
 
-import io.ngrid.api.consumer.LeaseTimer;
-import io.ngrid.api.consumer.Standing;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
+import io.ngrid.runtime.LeaseTimer;
+import io.ngrid.runtime.Standing;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

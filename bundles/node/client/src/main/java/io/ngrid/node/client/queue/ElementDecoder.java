@@ -1,8 +1,8 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
-import io.ngrid.api.consumer.CodecUnavailableException;
-import io.ngrid.api.consumer.FailureReason;
+import io.ngrid.runtime.CodecUnavailableException;
+import io.ngrid.runtime.FailureReason;
 import java.util.Objects;
 
 /** Decodes the body of a queue element. */

@@ -1,14 +1,14 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.StorageFullException;
-import io.ngrid.api.consumer.FailureReason;
-import io.ngrid.api.consumer.Passwords;
-import io.ngrid.api.consumer.StackTraceText;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.runtime.FailureReason;
+import io.ngrid.runtime.Passwords;
+import io.ngrid.runtime.StackTraceText;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,11 @@ package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Delivery;
-import io.ngrid.api.consumer.TraceHook;
-import io.ngrid.api.consumer.Tracing;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.runtime.TraceHook;
+import io.ngrid.runtime.Tracing;
+import io.ngrid.runtime.worker.Consumption;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ final class ReceiveTrace {
     }
 
     static ReceiveTrace start(String queue) {
-        TraceHook hook = Tracing.hookForReceive();
-        return hook == null ? NONE : new ReceiveTrace(hook.receive(queue));
+        TraceHook hook = Tracing.hook();
+        return hook == null || Consumption.isReceivingForWorker() ? NONE : new ReceiveTrace(hook.receive(queue));
     }
 
     /** Such an element reaches no listener, so its trace would otherwise end with a successful send. */

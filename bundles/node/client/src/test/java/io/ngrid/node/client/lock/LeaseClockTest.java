@@ -2,7 +2,7 @@ package io.ngrid.node.client.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.api.consumer.LeaseTimer;
+import io.ngrid.runtime.LeaseTimer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
