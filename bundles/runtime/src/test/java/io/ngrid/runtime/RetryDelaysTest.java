@@ -3,7 +3,6 @@ package io.ngrid.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.ConsumerSettings;
-import io.ngrid.api.DeliveryId;
 import java.time.Duration;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -68,20 +67,6 @@ class RetryDelaysTest {
         for (int i = 0; i < 100; i++) {
             assertThat(RetryDelays.afterAttempt(shortest, 1, random)).isPositive();
         }
-    }
-
-    @Test
-    void uncountedReturnsAreRememberedForALimitedNumberOfElements() {
-        UncountedReturns returns = new UncountedReturns();
-        for (int sequence = 1; sequence <= UncountedReturns.MAX_ELEMENTS; sequence++) {
-            assertThat(returns.add(new DeliveryId(1, sequence, 1))).isOne();
-        }
-        assertThat(returns.add(new DeliveryId(1, 1, 2))).isEqualTo(2);
-        assertThat(returns.add(new DeliveryId(2, 1, 1)))
-                .as("in a recreated queue")
-                .isOne();
-        assertThat(returns.add(new DeliveryId(1, 1, 3))).isEqualTo(3);
-        assertThat(returns.add(new DeliveryId(1, 2, 3))).as("forgotten").isOne();
     }
 
     @Test

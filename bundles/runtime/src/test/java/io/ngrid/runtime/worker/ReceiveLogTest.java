@@ -24,7 +24,7 @@ class ReceiveLogTest {
     private final LogCapture log = LogCapture.start();
 
     private QueueConsumer start() {
-        return Consumption.start(orders.queue(), ConsumerSettings.DEFAULT, element -> {});
+        return QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, element -> {});
     }
 
     private void handleOneElement() {

@@ -50,7 +50,7 @@ class RefusalsTest {
     }
 
     private String firstSettlement(QueueListener<String> listener) {
-        try (QueueConsumer unused = Consumption.start(orders.queue(), ConsumerSettings.DEFAULT, listener)) {
+        try (QueueConsumer unused = QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, listener)) {
             orders.offer("a");
             return await().forever().until(orders::log, log -> !log.isEmpty()).get(0);
         }
@@ -66,7 +66,7 @@ class RefusalsTest {
                 throw refusal;
             }
         };
-        try (QueueConsumer unused = Consumption.start(orders.queue(), ConsumerSettings.DEFAULT, listener)) {
+        try (QueueConsumer unused = QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT, listener)) {
             orders.offer("a");
             await().forever().until(() -> {
                 orders.expireDelays();
