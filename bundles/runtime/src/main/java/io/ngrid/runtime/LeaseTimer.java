@@ -83,7 +83,8 @@ public final class LeaseTimer {
         }
     }
 
-    private synchronized void attempted(long at, boolean hasFailed) {
+    /** Schedules the next renewal after one that was sent at the given time, unless a later one has started. Also part of {@link #renew}. */
+    public synchronized void attempted(long at, boolean hasFailed) {
         if (at - attemptedAt >= 0) {
             attemptedAt = at;
             failed = hasFailed;

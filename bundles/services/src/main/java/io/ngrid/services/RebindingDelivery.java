@@ -8,10 +8,12 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.runtime.ForwardingDelivery;
-import io.ngrid.runtime.LimitedPrefetch;
+import io.ngrid.runtime.Growth;
+import io.ngrid.runtime.QueueTraits;
 import io.ngrid.runtime.StackTraceText;
 import io.ngrid.runtime.Standing;
 import io.ngrid.runtime.WorkerDelivery;
+import io.ngrid.runtime.WorkerDelivery.PendingAck;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
@@ -159,18 +161,14 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
         proxy().ack();
     }
 
+    /** Waits for the next node while this one is being replaced. If the node closes without executing it, it is repeated on the next one. */
     @Override
-    public boolean deferAck() {
-        return current() instanceof WorkerDelivery own && own.deferAck();
-    }
-
-    /** Starts nothing while the node is being replaced. If the node closes without executing it, it is repeated on the next one. */
-    @Override
-    public @Nullable PendingAck startAck(List<AtomicPart> parts, boolean withNext) {
-        PendingAck started = current() instanceof WorkerDelivery own ? own.startAck(parts, withNext) : null;
-        if (started == null) {
-            return null;
+    public PendingAck startAck(List<AtomicPart> parts, boolean withNext) {
+        Delivery<E> current = current();
+        if (current == null) {
+            return PendingAck.completed(this, parts);
         }
+        PendingAck started = WorkerDelivery.of(current).startAck(parts, withNext);
         return () -> {
             try {
                 return started.await();
@@ -184,8 +182,9 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
-    public @Nullable CompletableFuture<?> startRelease() {
-        return current() instanceof WorkerDelivery own ? own.startRelease() : null;
+    public CompletableFuture<?> startRelease() {
+        Delivery<E> current = current();
+        return current == null ? releaseAsync() : WorkerDelivery.of(current).startRelease();
     }
 
     private @Nullable Delivery<E> current() {
@@ -195,43 +194,18 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
 
     /** Fails while the node is being replaced, and the worker retries. */
     @Override
-    public @Nullable CompletableFuture<Boolean> startRenewal(Duration lease, Duration timeout) {
-        return latest() instanceof WorkerDelivery own ? own.startRenewal(lease, timeout) : null;
+    public CompletableFuture<Boolean> startRenewal(Duration lease, Duration timeout) {
+        return WorkerDelivery.of(latest()).startRenewal(lease, timeout);
     }
 
     @Override
-    public boolean hasBacklog() {
-        return latest() instanceof WorkerDelivery own && own.hasBacklog();
+    public QueueTraits traits() {
+        return WorkerDelivery.of(latest()).traits();
     }
 
     @Override
-    public boolean allowsEarlyReceive() {
-        return latest() instanceof WorkerDelivery own && own.allowsEarlyReceive();
-    }
-
-    @Override
-    public boolean isLastAttempt() {
-        return latest() instanceof WorkerDelivery own && own.isLastAttempt();
-    }
-
-    @Override
-    public boolean delaysOthers() {
-        return latest() instanceof WorkerDelivery own && own.delaysOthers();
-    }
-
-    @Override
-    public boolean isDeliveredAlone() {
-        return latest() instanceof WorkerDelivery own && own.isDeliveredAlone();
-    }
-
-    @Override
-    public boolean hasConcurrentKey() {
-        return latest() instanceof WorkerDelivery own && own.hasConcurrentKey();
-    }
-
-    @Override
-    public LimitedPrefetch.Limit queueLimit() {
-        return latest() instanceof WorkerDelivery own ? own.queueLimit() : LimitedPrefetch.Limit.NONE;
+    public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
+        return WorkerDelivery.of(latest()).growth(batch, room, waitNanos);
     }
 
     @Override
@@ -241,17 +215,17 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
 
     @Override
     public Standing standing() {
-        return WorkerDelivery.standingOf(latest());
+        return WorkerDelivery.of(latest()).standing();
     }
 
     @Override
     public String node() {
-        return binding.delivery() instanceof WorkerDelivery own ? own.node() : "";
+        return WorkerDelivery.of(binding.delivery()).node();
     }
 
     @Override
     public long remainingLeaseNanos() {
-        return binding.delivery() instanceof WorkerDelivery own ? own.remainingLeaseNanos() : 0;
+        return WorkerDelivery.of(binding.delivery()).remainingLeaseNanos();
     }
 
     @Override
@@ -261,11 +235,7 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
 
     @Override
     public void fail(Duration delay, String reason, StackTraceText trace) {
-        if (received instanceof WorkerDelivery) {
-            proxy(WorkerDelivery.class).fail(delay, reason, trace);
-        } else {
-            nack(delay, reason);
-        }
+        proxy(WorkerDelivery.class).fail(delay, reason, trace);
     }
 
     @Override
@@ -275,11 +245,7 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
 
     @Override
     public void backOff(Duration delay) {
-        if (received instanceof WorkerDelivery) {
-            proxy(WorkerDelivery.class).backOff(delay);
-        } else {
-            release(delay);
-        }
+        proxy(WorkerDelivery.class).backOff(delay);
     }
 
     @Override
@@ -319,9 +285,12 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
 
     @Override
     public void handlingStarted(long nowNanos) {
-        if (binding.delivery() instanceof WorkerDelivery own) {
-            own.handlingStarted(nowNanos);
-        }
+        WorkerDelivery.of(binding.delivery()).handlingStarted(nowNanos);
+    }
+
+    @Override
+    public void handlingEnded(long nowNanos) {
+        WorkerDelivery.of(binding.delivery()).handlingEnded(nowNanos);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ngrid.runtime.worker;
 
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.runtime.TraceHook;
 import io.ngrid.runtime.Tracing;
@@ -40,16 +39,11 @@ record AddedParts(List<AtomicPart> parts, @Nullable Supplier<Runnable> traceCont
         return parts.isEmpty() ? null : this;
     }
 
-    /** Starts the step, or runs it if it cannot be started. Only waiting for it throws its exception. */
-    PendingAck start(Delivery<?> delivery, boolean withNext) {
+    /** Starts the step. Only waiting for it throws its exception. */
+    PendingAck start(WorkerDelivery delivery, boolean withNext) {
         Runnable restore = traceContext == null ? null : traceContext.get();
         try {
-            PendingAck started = delivery instanceof WorkerDelivery own ? own.startAck(parts, withNext) : null;
-            if (started != null) {
-                return started;
-            }
-            AtomicResult result = delivery.ackWith(parts.toArray(AtomicPart[]::new));
-            return () -> result;
+            return delivery.startAck(parts, withNext);
         } catch (RuntimeException e) {
             return () -> {
                 throw e;

@@ -15,9 +15,6 @@ import java.util.Objects;
  * @since 1.12
  */
 public record BatchLimits(int max, long waitNanos) {
-    /** A batch stops waiting at this encoded size, so that large elements cannot fill the heap. */
-    static final long MAX_BYTES = AutoPrefetch.MAX_BYTES;
-
     /**
      * Returns the limits for a listener.
      *
@@ -39,10 +36,5 @@ public record BatchLimits(int max, long waitNanos) {
                     + BatchListener.class.getName());
         }
         return new BatchLimits(1, 0);
-    }
-
-    /** The number of batches that hold at least this many elements. */
-    int batchesFor(int elements) {
-        return (elements + max - 1) / max;
     }
 }

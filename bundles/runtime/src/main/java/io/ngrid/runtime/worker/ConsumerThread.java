@@ -1,14 +1,17 @@
 package io.ngrid.runtime.worker;
 
 import io.ngrid.api.Codec;
+import io.ngrid.runtime.worker.core.Agent;
+import io.ngrid.runtime.worker.core.Effect;
+import io.ngrid.runtime.worker.core.Element;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A thread that calls application code. An interrupt from {@link #abort} affects only the call it was aimed at. */
-final class ConsumerThread {
+/** The thread of an {@link Agent}, which can call application code. An interrupt from {@link #abort} affects only the call it was aimed at. */
+final class ConsumerThread extends Agent {
     /** Why a call was interrupted. */
     enum Abort {
         NONE,
@@ -26,28 +29,33 @@ final class ConsumerThread {
         }
     }
 
-    private static final Object RECEIVE = "call=receive";
     private static final ThreadLocal<@Nullable ConsumerThread> CURRENT = new ThreadLocal<>();
 
     private final Thread thread;
     private final @Nullable ClassLoader loader;
-    private @Nullable Object call;
+    private final boolean isReceiver;
+
+    /** A receive or the call of a listener. */
+    private @Nullable Effect call;
+
     private Abort abort = Abort.NONE;
     private StackTraceElement[] abortedAt = {};
     private boolean timed;
     private long startNanos;
-    private boolean busy;
 
     /** Whether the worker receives during the call of its listener, which stays the current call. */
     private boolean receivesInListener;
 
-    private volatile @Nullable EarlyReceive<?> early;
+    /** Only this thread uses it. */
+    private @Nullable Runnable beforeCall;
 
     private volatile boolean retired;
     private volatile boolean decoding;
     private long decodedBytes;
 
-    ConsumerThread(String name, @Nullable ClassLoader loader, Consumer<ConsumerThread> task) {
+    ConsumerThread(Role role, String name, @Nullable ClassLoader loader, Consumer<ConsumerThread> task) {
+        super(role);
+        this.isReceiver = role == Role.RECEIVER;
         this.loader = loader;
         this.thread = new Thread(
                 () -> {
@@ -68,34 +76,38 @@ final class ConsumerThread {
         return thread;
     }
 
-    /** A thread is busy from just before a call until the elements of that call are settled or buffered. */
-    synchronized void setBusy(boolean value) {
-        busy = value;
-        notifyAll();
+    boolean isReceiver() {
+        return isReceiver;
     }
 
-    /** Waits until the thread is idle. Returns immediately for the current thread and for a thread known to be hung. */
-    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
-        while (busy && !retired && thread != Thread.currentThread() && deadlineNanos - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+    /** Begins the call of an effect that runs application code, and clears any thread state that the previous one has left. */
+    void enter(Effect effect, long nowNanos) {
+        if (effect instanceof Effect.Handle || effect instanceof Effect.Receive) {
+            begin(effect, nowNanos);
         }
     }
 
-    /**
-     * Begins a call and clears any thread state left by the previous one. {@code subject} identifies the call in the
-     * log.
-     */
-    private void enter(Object subject) {
-        Thread.interrupted();
-        thread.setContextClassLoader(loader);
-        call = subject;
-    }
-
-    synchronized void enterReceive() {
+    private synchronized void begin(Effect effect, long nowNanos) {
         receivesInListener = call != null;
         if (!receivesInListener) {
-            enter(RECEIVE);
+            Thread.interrupted();
+            thread.setContextClassLoader(loader);
+            call = effect;
+            timed = effect instanceof Effect.Handle; // it consists entirely of application code
+            startNanos = nowNanos;
         }
+    }
+
+    /** When the current call began. */
+    synchronized long startNanos() {
+        return startNanos;
+    }
+
+    /** Whether this is the current thread, and its listener is being called with an element. */
+    synchronized boolean isHandling(Element element) {
+        return thread.equals(Thread.currentThread())
+                && call instanceof Effect.Handle handle
+                && handle.elements().contains(element);
     }
 
     /** Ends a receive, and returns whether it was interrupted. */
@@ -105,29 +117,28 @@ final class ConsumerThread {
         return reason != Abort.NONE;
     }
 
-    void setEarlyReceive(EarlyReceive<?> value) {
-        early = value;
+    /** Sets an action for the next call that the running listener makes to NGrid. */
+    void runBeforeCall(Runnable action) {
+        beforeCall = action;
     }
 
-    /** Null unless this is a worker thread. */
-    @Nullable
-    EarlyReceive<?> earlyReceive() {
-        return early;
+    /** Called by this thread. */
+    void beforeCall() {
+        Runnable action = beforeCall;
+        if (action != null) {
+            beforeCall = null;
+            action.run();
+        }
     }
 
-    /** Begins a call that is timed from the start, because it consists entirely of application code. */
-    synchronized void enter(Object subject, long nowNanos) {
-        enter(subject);
-        timed = true;
-        startNanos = nowNanos;
-    }
-
-    /** Ends the call and returns the reason it was interrupted, if any. */
+    /** Called by this thread. Ends the call and returns the reason it was interrupted, if any. */
     synchronized Abort exit() {
         Abort reason = abort;
         abort = Abort.NONE;
         call = null;
         timed = false;
+        receivesInListener = false;
+        beforeCall = null;
         Thread.interrupted();
         return reason;
     }
@@ -155,12 +166,12 @@ final class ConsumerThread {
     }
 
     synchronized boolean isInListener() {
-        return call != null && !RECEIVE.equals(call) && !receivesInListener;
+        return call instanceof Effect.Handle && !receivesInListener;
     }
 
     /** Times a receive only while it is decoding, because it may also wait for an element or for the cluster. */
     synchronized void sampleDecoding(long nowNanos) {
-        if (!RECEIVE.equals(call)) {
+        if (!(call instanceof Effect.Receive)) {
             return;
         }
         if (!timed) {
@@ -171,20 +182,30 @@ final class ConsumerThread {
 
     /** Interrupts the current call if it has run longer than the limit for its kind; see {@link #abort}. */
     synchronized @Nullable Aborted abortIfOverdue(Duration listenerLimit, Duration codecLimit, long nowNanos) {
-        Duration limit = RECEIVE.equals(call) ? codecLimit : listenerLimit;
+        Duration limit = call instanceof Effect.Receive ? codecLimit : listenerLimit;
         return timed && nowNanos - startNanos > limit.toNanos() ? abort(Abort.TIMEOUT) : null;
     }
 
     /** An interrupted call and its stack trace just before the interrupt. */
-    record Aborted(Object subject, Throwable stack) {
+    record Aborted(Effect call, Throwable stack) {
         boolean isReceive() {
-            return RECEIVE.equals(subject);
+            return call instanceof Effect.Receive;
         }
+
+        /** Identifies the call in the log. */
+        String subject() {
+            return call instanceof Effect.Handle handle ? describe(handle.elements()) : "call=receive";
+        }
+    }
+
+    /** Identifies the call of a listener in the log. */
+    static String describe(List<Element> elements) {
+        return elements.getFirst() + (elements.size() == 1 ? "" : " batch_size=" + elements.size());
     }
 
     /** Interrupts the current call if it is a receive. */
     synchronized void abortReceive() {
-        if (RECEIVE.equals(call)) {
+        if (call instanceof Effect.Receive) {
             abort(Abort.CLOSE);
         }
     }

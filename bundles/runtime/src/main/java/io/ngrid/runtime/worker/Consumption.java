@@ -1,38 +1,34 @@
 package io.ngrid.runtime.worker;
 
-import io.ngrid.runtime.Standing;
-import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.api.Codec;
 import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.Printable;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
+import io.ngrid.runtime.worker.core.Agent;
+import io.ngrid.runtime.worker.core.WorkerCore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link QueueConsumer} implementation. Each listener is served by one receiver thread, one thread that extends
- * leases and supervises the others, and {@code concurrency} worker threads. With prefetch, one more thread waits for acknowledgements.
+ * The {@link QueueConsumer} implementation, which starts and stops the threads of one {@link WorkerCore}: {@code concurrency} handlers, one
+ * receiver, one timer that also supervises the others, and with prefetch one acknowledger.
  *
  * @param <E> the type of the elements
  */
 public final class Consumption<E> implements QueueConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(Consumption.class);
-    private static final long FAILURE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long PAUSE_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
      * How long {@link #close} and {@link #awaitDrained} wait.
@@ -49,15 +45,19 @@ public final class Consumption<E> implements QueueConsumer {
     private final String queue;
     private final CloseTimeouts timeouts;
     private final long tickNanos;
-    private final long bufferCheckNanos;
-    private final PrefetchBuffer<HeldBatch<E>> buffer;
-    private final LeaseKeeper<E> leases;
-    private final Acknowledger<E> acknowledger;
-    private final CountDownLatch closing = new CountDownLatch(1);
-    private final CountDownLatch stopRetrying = new CountDownLatch(1);
+    private final SharedCore core;
+    private final LeaseCalls leases;
+    private final Supervisor supervisor;
+    private final ConsumerThread timer;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CompletableFuture<@Nullable Void> terminated = new CompletableFuture<>();
-    private final Supervisor<E> supervisor;
+
+    /** Only the timer thread uses it. */
+    private long nextTickNanos;
+
+    // Written under this object's lock.
+    private boolean paused;
+    private volatile boolean closing;
 
     /** The consumer's own thread that called {@link #close}, if any. It outlives that call. */
     private volatile @Nullable ConsumerThread closingThread;
@@ -73,53 +73,29 @@ public final class Consumption<E> implements QueueConsumer {
         String listenerName = listener.getClass().getName();
         BatchLimits batches = BatchLimits.of(settings, listener, listenerName);
         QueueListener<E> handler = ListenerProxies.resolve(listener, listenerName);
-        int prefetch = batches.batchesFor(settings.prefetch());
-        AutoPrefetch auto =
-                settings.autoPrefetch() ? new AutoPrefetch(settings.concurrency(), prefetch, System.nanoTime()) : null;
-        this.bufferCheckNanos = auto == null ? PAUSE_CHECK_NANOS : AutoPrefetch.HORIZON_NANOS;
-        this.buffer = new PrefetchBuffer<>(prefetch, auto, DistributedQueue.MAX_RECEIVE / batches.max());
-        this.leases = new LeaseKeeper<>(this.queue, settings);
-        DeliverySettler settlement =
-                new DeliverySettler(this.queue, new OutageLog(this.queue, "settle elements"), stopRetrying);
-        QueueOrder order = new QueueOrder(queue);
-        Receiver<E> receiver = new Receiver<>(
+        long now = System.nanoTime();
+        this.nextTickNanos = now + tickNanos;
+        this.core = new SharedCore(
+                new WorkerCore(settings, batches.max(), batches.waitNanos(), new SplittableRandom(), now));
+        this.leases = new LeaseCalls(this.queue, settings.lease(), core);
+        Receiver<E> receiver = new Receiver<>(queue, settings, batches, this::close);
+        Settler<E> settler = new Settler<>(this.queue, listenerName);
+        ListenerCalls<E> calls = new ListenerCalls<>(
                 queue,
-                settings,
-                batches,
-                buffer,
-                leases,
-                order,
-                new OutageLog(this.queue, "receive"),
-                closing,
-                this::close);
-        Redeliveries<E> redeliveries = new Redeliveries<>(
-                settings,
-                buffer,
-                leases,
-                order,
-                settlement,
-                new FailureLog(this.queue, listenerName),
-                new UncountedReturns(),
-                new Refusals(new OutageLog(this.queue, "complete elements"), closing));
-        Acknowledgements<E> acknowledgements = new Acknowledgements<>(settlement, redeliveries);
-        this.acknowledger = new Acknowledger<>(prefetch, leases, acknowledgements);
-        this.supervisor = new Supervisor<>(
-                this.queue,
-                listener.getClass(),
-                settings,
-                buffer,
-                leases,
-                new Worker<>(
-                        buffer,
-                        leases,
-                        receiver,
-                        acknowledgements,
-                        acknowledger,
-                        redeliveries,
-                        new FailureLog(this.queue, listenerName),
-                        handler),
-                receiver,
-                acknowledger);
+                handler,
+                new ListenerEvents(core, receiver, leases),
+                settler,
+                new FailureLog(this.queue, listenerName));
+        EffectLoop<E> loop = new EffectLoop<>(this.queue, core, receiver, calls, settler, leases);
+        this.supervisor = new Supervisor(this.queue, listener.getClass(), settings, loop);
+        this.timer = new ConsumerThread(
+                Agent.Role.TIMER,
+                "ngrid-consumer-" + this.queue + "-lease",
+                listener.getClass().getClassLoader(),
+                thread -> {
+                    loop.run(thread, this::supervise);
+                    terminated.complete(null);
+                });
     }
 
     @SuppressWarnings("unchecked") // safe: a Delivery only produces elements
@@ -129,13 +105,10 @@ public final class Consumption<E> implements QueueConsumer {
             QueueListener<? super E> listener,
             CloseTimeouts timeouts) {
         Consumption<E> consumer = new Consumption<>(queue, settings, (QueueListener<E>) listener, timeouts);
-        Thread timer = new Thread(consumer::supervise, "ngrid-consumer-" + consumer.queue + "-lease");
-        timer.setDaemon(true);
-        timer.setContextClassLoader(listener.getClass().getClassLoader());
         try {
             queue.closeOnBundleStop(consumer, listener.getClass());
             consumer.supervisor.check(System.nanoTime());
-            timer.start();
+            consumer.timer.thread().start();
         } catch (RuntimeException | Error e) { // the caller gets no handle, so stop the threads that did start
             consumer.close();
             consumer.terminated.complete(null);
@@ -172,9 +145,8 @@ public final class Consumption<E> implements QueueConsumer {
      */
     public static void beforeCall() {
         ConsumerThread thread = ConsumerThread.current();
-        EarlyReceive<?> early = thread == null ? null : thread.earlyReceive();
-        if (early != null) {
-            early.beforeCall();
+        if (thread != null) {
+            thread.beforeCall();
         }
     }
 
@@ -192,69 +164,23 @@ public final class Consumption<E> implements QueueConsumer {
         return thread == null ? codec.decode(bytes) : thread.decode(codec, bytes);
     }
 
-    private void supervise() {
-        Throwable failure = null;
-        while (true) {
-            try {
-                if (failure != null) { // not in the catch block, where running out of memory would end the thread
-                    TimeUnit.NANOSECONDS.sleep(FAILURE_PAUSE_NANOS);
-                    LOG.error(
-                            "queue={}: cannot extend leases or replace threads; retrying",
-                            queue,
-                            Printable.trace(failure));
-                }
-                boolean due = failure instanceof OutOfMemoryError && closed.getCount() > 0;
-                failure = null;
-                if (!due && !awaitTick()) {
-                    terminated.complete(null);
-                    return;
-                }
-                leases.renew(System.nanoTime()); // a check that keeps failing skips the wait above
-                leases.tick();
-                supervisor.check(System.nanoTime());
-                // keep going: all leases depend on this thread
-            } catch (InterruptedException | RuntimeException | Error e) {
-                failure = e;
-            }
+    /** Waits for the timer's next effect, and checks the other threads meanwhile. Returns false if there is nothing left to supervise. */
+    private boolean supervise(long waitNanos) throws InterruptedException {
+        ConsumerThread last = closingThread;
+        boolean open = closed.getCount() > 0;
+        if (!open && (last == null || last.isRetired() || !last.thread().isAlive())) {
+            return false;
         }
-    }
-
-    /** Renews leases until the next tick. Returns false if there is nothing left to supervise. */
-    private boolean awaitTick() throws InterruptedException {
-        long end = System.nanoTime() + tickNanos;
-        for (long now = System.nanoTime(); end - now > 0; now = System.nanoTime()) {
-            boolean open = closed.getCount() > 0;
-            ConsumerThread last = closingThread;
-            if (!open && (last == null || last.isRetired() || !last.thread().isAlive())) {
-                return false;
-            }
-            long wait = Math.min(Math.min(end - now, bufferCheckNanos), leases.renew(now));
-            if (!open && last != null) {
-                TimeUnit.NANOSECONDS.timedJoin(last.thread(), wait);
-            } else if (!closed.await(wait, TimeUnit.NANOSECONDS)) {
-                releaseIfQueuePaused();
-                buffer.releaseIfOverdue(System.nanoTime(), leases::releaseBatches);
-                supervisor.releaseOverdue(System.nanoTime());
-                supervisor.replaceEndedThreads();
-            }
+        long now = System.nanoTime();
+        if (now - nextTickNanos >= 0) {
+            nextTickNanos = now + tickNanos;
+            supervisor.check(now);
+        } else if (!open && last != null) {
+            TimeUnit.NANOSECONDS.timedJoin(last.thread(), Math.min(waitNanos, nextTickNanos - now));
+        } else {
+            EffectLoop.park(Math.min(waitNanos, nextTickNanos - now));
         }
         return true;
-    }
-
-    /**
-     * Workers notice a pause only between two elements. While all are busy, a prefetched element would otherwise stay in
-     * flight, and precede a dead letter of its key that is redriven during the pause.
-     */
-    private void releaseIfQueuePaused() {
-        boolean paused = buffer.elements().stream()
-                .flatMap(batch -> batch.elements().stream())
-                .map(held -> held.delivery() instanceof WorkerDelivery own ? own.standing() : Standing.HELD)
-                .filter(Standing::isLeased)
-                .limit(1)
-                .anyMatch(standing -> standing == Standing.PAUSED);
-        if (paused) {
-            leases.releaseBatches(buffer.drainAndBackOff());
-        }
     }
 
     String queue() {
@@ -263,7 +189,7 @@ public final class Consumption<E> implements QueueConsumer {
 
     @Override
     public boolean isSuspended() {
-        return closing.getCount() > 0 && buffer.isSuspended();
+        return !closing && supervisor.isSuspended();
     }
 
     /** Runs an action once the consumer is closed and no longer holds any element. */
@@ -274,18 +200,20 @@ public final class Consumption<E> implements QueueConsumer {
     /** Stops receiving and releases the elements that no listener has started. Running listeners continue. */
     void pause() {
         synchronized (this) {
-            if (buffer.isStopped()) {
+            if (paused || closing) {
                 return;
             }
             graceEndNanos = System.nanoTime() + timeouts.grace().toNanos();
-            buffer.pause();
+            paused = true;
+            core.report((target, _) -> target.setPaused(true));
         }
         supervisor.interruptReceive();
         releasePrefetched();
     }
 
     synchronized void resume() {
-        buffer.resume();
+        paused = false;
+        core.report((target, _) -> target.setPaused(false));
     }
 
     /**
@@ -294,18 +222,12 @@ public final class Consumption<E> implements QueueConsumer {
      */
     static void awaitDrained(List<Consumption<?>> consumers) throws InterruptedException {
         for (Consumption<?> consumer : consumers) {
-            for (ConsumerThread worker : consumer.supervisor.workers()) {
-                worker.awaitIdle(consumer.graceEndNanos);
-            }
-            consumer.acknowledger.awaitIdle(consumer.graceEndNanos);
+            consumer.core.await(target -> target.isSettled(ConsumerThread.current()), consumer.graceEndNanos);
         }
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
             long end = start + consumer.timeouts.cleanup().toNanos();
-            for (ConsumerThread receiver : consumer.supervisor.receivers()) {
-                receiver.awaitIdle(end);
-            }
-            consumer.acknowledger.awaitIdle(end);
+            consumer.core.await(target -> !target.hasCallsInFlight(), end);
             consumer.awaitReleases(end);
         }
     }
@@ -327,7 +249,7 @@ public final class Consumption<E> implements QueueConsumer {
         try {
             interrupted |= !shutDown(first);
         } finally {
-            first.forEach(consumer -> consumer.closed.countDown());
+            first.forEach(Consumption::endClose);
         }
         if (!calledByListener) { // the first call waits for listeners, so a listener must not wait for it
             repeated.forEach(Consumption::awaitFirstClose);
@@ -335,6 +257,11 @@ public final class Consumption<E> implements QueueConsumer {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void endClose() {
+        closed.countDown();
+        LockSupport.unpark(timer.thread());
     }
 
     private @Nullable ConsumerThread currentThread() {
@@ -346,16 +273,15 @@ public final class Consumption<E> implements QueueConsumer {
 
     /** Returns false if the consumer is already closing. */
     private synchronized boolean beginClose() {
-        if (closing.getCount() == 0) {
+        if (closing) {
             return false;
         }
-        if (!buffer.isStopped()) {
+        if (!paused) {
             graceEndNanos = System.nanoTime() + timeouts.grace().toNanos();
         }
         closingThread = currentThread();
-        closing.countDown();
-        buffer.close();
-        acknowledger.close();
+        closing = true;
+        core.report((target, _) -> target.close());
         supervisor.stop();
         return true;
     }
@@ -364,7 +290,7 @@ public final class Consumption<E> implements QueueConsumer {
     private static boolean shutDown(List<Consumption<?>> consumers) {
         consumers.forEach(Consumption::releasePrefetched);
         boolean uninterrupted = true;
-        Set<Object> aborted = new HashSet<>();
+        List<ConsumerThread> aborted = new ArrayList<>();
         long now = System.nanoTime();
         // Earliest first, so that a long grace period does not extend a short one.
         consumers.sort(Comparator.comparingLong(consumer -> consumer.graceEndNanos - now));
@@ -381,7 +307,7 @@ public final class Consumption<E> implements QueueConsumer {
     }
 
     private void releasePrefetched() {
-        leases.release(leases.all());
+        leases.reportAndRelease(SharedCore.Event.NONE);
     }
 
     private List<ConsumerThread> otherThreads() {
@@ -390,16 +316,14 @@ public final class Consumption<E> implements QueueConsumer {
         return threads;
     }
 
-    /** Interrupts the calls that are still running and returns their deliveries. */
-    private Set<Object> abortCalls() {
-        stopRetrying.countDown();
-        Set<Object> aborted = new HashSet<>();
+    /** Interrupts the calls that are still running and returns their threads. */
+    private List<ConsumerThread> abortCalls() {
+        core.report((target, _) -> target.giveUp());
+        List<ConsumerThread> aborted = new ArrayList<>();
         for (ConsumerThread thread : otherThreads()) {
             ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
             if (call != null) {
-                if (call.subject() instanceof HeldBatch<?> batch) {
-                    aborted.addAll(batch.elements());
-                }
+                aborted.add(thread);
                 LOG.warn(
                         "queue={} {}: interrupting the listener because the consumer is closing",
                         queue,
@@ -409,11 +333,11 @@ public final class Consumption<E> implements QueueConsumer {
         return aborted;
     }
 
-    private boolean finishClose(Set<Object> aborted, long deadlineNanos) {
+    private boolean finishClose(List<ConsumerThread> aborted, long deadlineNanos) {
         List<ConsumerThread> threads = otherThreads();
         boolean uninterrupted = join(threads, deadlineNanos);
         awaitReleases(deadlineNanos);
-        leases.removeAll(leases.all().stream().filter(aborted::contains).toList());
+        core.report((target, _) -> threads.stream().filter(aborted::contains).forEach(target::forgetRunning));
         for (ConsumerThread thread : threads) {
             if (thread.isInApplicationCode()) { // a thread that waits for the cluster logs its own outcome
                 LOG.warn(
@@ -465,11 +389,12 @@ public final class Consumption<E> implements QueueConsumer {
     /** Elements that are not released in time return to the queue when their leases expire. */
     private void awaitReleases(long deadlineNanos) {
         try {
-            leases.releases().get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.warn(
-                    "queue={}: could not release all elements of the consumer; they are redelivered when their leases expire",
-                    queue);
+            core.await(target -> !target.hasReleasesInFlight(), deadlineNanos);
+            if (core.ask((target, _) -> target.hasUnconfirmedReleases())) {
+                LOG.warn(
+                        "queue={}: could not release all elements of the consumer; they are redelivered when their leases expire",
+                        queue);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

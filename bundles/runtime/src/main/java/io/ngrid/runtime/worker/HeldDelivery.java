@@ -1,80 +1,58 @@
 package io.ngrid.runtime.worker;
 
+import io.ngrid.api.Delivery;
 import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.runtime.WorkerDelivery;
-import io.ngrid.api.Delivery;
-import java.util.concurrent.atomic.AtomicReference;
+import io.ngrid.runtime.WorkerDelivery.PendingAck;
+import io.ngrid.runtime.worker.core.Element;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A delivery that this consumer holds. Its stages are WAITING -> WORKING -> SETTLING, or WAITING -> DROPPED. After a failed batch, it is WAITING again. A delivery
- * is never dropped while its listener runs, because another worker would then process the element concurrently.
- */
-final class HeldDelivery<E> {
-    private enum Stage {
-        WAITING,
-        WORKING,
-        SETTLING,
-        DROPPED
-    }
-
+/** An {@link Element} with its delivery, and with what the executors of its effects pass to each other. The core's lock publishes those fields. */
+final class HeldDelivery<E> extends Element {
     private final Delivery<E> delivery;
-    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
-    private final LeaseTimer timer;
-    private volatile long startNanos;
+    private final WorkerDelivery port;
     private volatile long expiryNanos;
     private volatile boolean settled;
 
-    HeldDelivery(Delivery<E> delivery, LeaseTimer timer) {
+    /** From the call of its listener. */
+    @Nullable
+    TrackingDelivery<E> tracking;
+
+    /** Why its attempt has failed, if it has. */
+    @Nullable
+    Failure failure;
+
+    /** The text of that failure, once it is logged. */
+    @Nullable
+    String reason;
+
+    /** The acknowledgement in flight, of which it is the first element. */
+    @Nullable
+    PendingAck pendingAck;
+
+    HeldDelivery(Delivery<E> delivery, WorkerDelivery port, long bytes, LeaseTimer timer) {
+        super(delivery.id(), delivery.attempt(), delivery.orderingKey().orElse(null), isWrapped(delivery), bytes, timer);
         this.delivery = delivery;
-        this.timer = timer;
+        this.port = port;
         this.expiryNanos = timer.expiry();
+    }
+
+    private static boolean isWrapped(Delivery<?> delivery) {
+        return !(delivery instanceof WorkerDelivery);
+    }
+
+    /** All elements of a core are from its {@link Receiver}, and have one type. */
+    @SuppressWarnings("unchecked")
+    static <E> HeldDelivery<E> of(Element element) {
+        return (HeldDelivery<E>) element;
     }
 
     Delivery<E> delivery() {
         return delivery;
     }
 
-    /** Claims the delivery for a worker. Returns false if it has been dropped. */
-    boolean begin(long nowNanos) {
-        startNanos = nowNanos;
-        boolean claimed = stage.compareAndSet(Stage.WAITING, Stage.WORKING);
-        if (claimed && delivery instanceof WorkerDelivery own) {
-            own.handlingStarted(nowNanos);
-        }
-        return claimed;
-    }
-
-    /** Records that the listener has returned or thrown. */
-    void end() {
-        stage.set(Stage.SETTLING);
-    }
-
-    /** Lets a worker claim the delivery again. */
-    void waitAgain() {
-        delivery.reportHolder("", false);
-        stage.set(Stage.WAITING);
-    }
-
-    /** Prevents processing from starting. Returns false if the delivery has already been started or dropped. */
-    boolean dropWaiting() {
-        return stage.compareAndSet(Stage.WAITING, Stage.DROPPED);
-    }
-
-    boolean isDropped() {
-        return stage.get() == Stage.DROPPED;
-    }
-
-    boolean isWaiting() {
-        return stage.get() == Stage.WAITING;
-    }
-
-    boolean isProcessing() {
-        return stage.get() == Stage.WORKING;
-    }
-
-    /** Schedules its renewals on {@link System#nanoTime}. */
-    LeaseTimer timer() {
-        return timer;
+    WorkerDelivery port() {
+        return port;
     }
 
     /** Records that the listener has settled the delivery, or has tried to after it had become stale. */
@@ -96,14 +74,5 @@ final class HeldDelivery<E> {
     /** Whether a stale renewal is due to the time. It is also stale after a settlement, or if an operator has removed the element. */
     boolean hasExpired(long nowNanos) {
         return !settled && nowNanos - expiryNanos >= 0;
-    }
-
-    long processingNanos(long nowNanos) {
-        return isProcessing() ? nowNanos - startNanos : 0;
-    }
-
-    @Override
-    public String toString() {
-        return "sequence=" + delivery.sequence() + " attempt=" + delivery.attempt();
     }
 }

@@ -1,44 +1,31 @@
 package io.ngrid.runtime.worker;
 
-import io.ngrid.runtime.LeaseTimer;
-import io.ngrid.runtime.RetryDelays;
-import io.ngrid.runtime.Standing;
-import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Names;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
+import io.ngrid.runtime.Growth;
+import io.ngrid.runtime.LeaseTimer;
+import io.ngrid.runtime.QueueTraits;
+import io.ngrid.runtime.Standing;
+import io.ngrid.runtime.WorkerDelivery;
+import io.ngrid.runtime.worker.core.Effect;
+import io.ngrid.runtime.worker.core.Element;
+import io.ngrid.runtime.worker.core.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Receives elements on demand: into the prefetch buffer, or for a worker that has just finished one. */
-record Receiver<E>(
-        DistributedQueue<E> queue,
-        ConsumerSettings settings,
-        BatchLimits batches,
-        PrefetchBuffer<HeldBatch<E>> buffer,
-        LeaseKeeper<E> leases,
-        QueueOrder order,
-        OutageLog outageLog,
-        CountDownLatch closing,
-        Runnable closeConsumer) {
+/** Executes the effects that receive elements, or that read what the core needs to know before it receives. */
+final class Receiver<E> {
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
-    private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
-
-    // A batch waits in growing slices, because the replica can show only later that no element will follow.
-    private static final long FIRST_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * Karaf starts a feature's bundles before it reads the feature's files, so a worker can start just before its queue is
@@ -46,258 +33,142 @@ record Receiver<E>(
      */
     static final int QUIET_FAILURES_AT_START = 6;
 
-    /**
-     * A batch that further elements can join.
-     *
-     * @param sinceNanos when its first element arrived
-     * @param decodedBefore the {@link ConsumerThread#decodedBytes} that do not belong to it
-     * @param wasLimited whether its receive asked for only one element, because the queue might have been strict
-     */
-    record OpenBatch<E>(List<HeldDelivery<E>> elements, long sinceNanos, long decodedBefore, boolean wasLimited) {}
+    private final DistributedQueue<E> queue;
+    private final String name;
+    private final ConsumerSettings settings;
+    private final BatchLimits batches;
+    private final OutageLog outageLog;
+    private final Runnable closeConsumer;
 
-    void run(ConsumerThread thread) {
-        int failures = 0;
-        boolean starting = true;
-        while (!thread.isRetired()) {
-            try {
-                if (failures > 0
-                        && closing.await(RetryDelays.millisAfterFailedCalls(failures), TimeUnit.MILLISECONDS)) {
-                    return;
-                }
-                int wanted = buffer.awaitDemand();
-                if (wanted == 0) {
-                    return;
-                }
-                thread.setBusy(true);
-                try {
-                    // A receive that waits on an empty queue would delay the report of the recovery.
-                    fillBuffer(thread, wanted, failures > 0 ? Duration.ZERO : RECEIVE_TIMEOUT);
-                } finally {
-                    thread.setBusy(false);
-                }
-                outageLog.recovered();
-                failures = 0;
-                starting = false;
-            } catch (InterruptedException e) {
-                // A codec can also throw this, so only a closed buffer ends the loop.
-            } catch (RuntimeException | Error e) {
-                // Any other queue can be recreated or changed, so no other error is fatal.
-                if (e instanceof ConfigurationException && Names.isTemporary(queue.name())) {
-                    LOG.warn("queue={}: closing its consumer: {}", queue.name(), Printable.message(e.getMessage()));
-                    closeConsumer.run();
-                    return;
-                }
-                failures++;
-                if (!(starting && e instanceof ConfigurationException && failures <= QUIET_FAILURES_AT_START)) {
-                    outageLog.failed("receive", e);
-                }
-            }
-        }
+    /** Written only by the receiver thread. It is 0 after the first success. */
+    private volatile int quietFailures = QUIET_FAILURES_AT_START;
+
+    Receiver(DistributedQueue<E> queue, ConsumerSettings settings, BatchLimits batches, Runnable closeConsumer) {
+        this.queue = queue;
+        this.name = queue.name();
+        this.settings = settings;
+        this.batches = batches;
+        this.outageLog = new OutageLog(name, "receive");
+        this.closeConsumer = closeConsumer;
     }
 
-    /** @param wanted the number of batches */
-    private void fillBuffer(ConsumerThread thread, int wanted, Duration wait) throws InterruptedException {
-        while (leases.hasUnconfirmedReleases() && !buffer.isStopped()) {
-            leases.confirmRelease();
-        }
-        OpenBatch<E> received = receiveOpen(thread, wanted * batches.max(), wait);
-        List<HeldDelivery<E>> held = received.elements();
-        try {
-            List<HeldBatch<E>> all = HeldBatch.split(held, batches.max());
-            int kept = Math.min(all.size(), buffer.room());
-            // Full batches do not wait for the last one.
-            int full = kept < all.size() ? kept : held.size() / batches.max();
-            long bytes = settings.autoPrefetch() ? bytes(thread, received) : 0;
-            if (!buffer.add(all.subList(0, full), bytes)) {
-                leases.release(held);
-            } else if (kept < all.size()) {
-                leases.releaseBatches(all.subList(kept, all.size()));
-            } else if (full < all.size()) {
-                addLast(thread, received, all.get(full));
-            }
-        } catch (RuntimeException | Error e) {
-            leases.abandon(held);
-            throw e;
-        }
-    }
-
-    private void addLast(ConsumerThread thread, OpenBatch<E> received, HeldBatch<E> last) {
-        long share = (thread.decodedBytes() - received.decodedBefore())
-                * last.elements().size()
-                / received.elements().size();
-        OpenBatch<E> open = new OpenBatch<>(
-                new ArrayList<>(last.elements()),
-                received.sinceNanos(),
-                thread.decodedBytes() - share,
-                received.wasLimited());
-        try {
-            if (!buffer.add(List.of(complete(thread, open)), bytes(thread, open))) {
-                leases.release(open.elements());
-            }
-        } catch (RuntimeException | Error e) {
-            leases.abandon(open.elements());
-            throw e;
-        }
-    }
-
-    private OpenBatch<E> receiveOpen(ConsumerThread thread, int wanted, Duration wait) throws InterruptedException {
+    /** The thread must have {@linkplain ConsumerThread#enter entered} the effect. */
+    SharedCore.Event receive(ConsumerThread thread, Effect.Receive receive) {
         long decodedBefore = thread.decodedBytes();
-        boolean wasLimited = order.isStrict();
-        return new OpenBatch<>(receive(thread, wanted, wait), System.nanoTime(), decodedBefore, wasLimited);
-    }
-
-    /** Adds elements to a batch until it is full, or its wait has ended. */
-    HeldBatch<E> complete(ConsumerThread thread, OpenBatch<E> open) {
-        List<HeldDelivery<E>> batch = open.elements();
-        boolean mayLackReadyElements = open.wasLimited();
-        for (long sliceNanos = FIRST_SLICE_NANOS;
-                mayGrow(thread, open);
-                sliceNanos = Math.min(2 * sliceNanos, MAX_SLICE_NANOS)) {
-            boolean waits = !(batch.getLast().delivery() instanceof WorkerDelivery own && own.delaysOthers());
-            long remainingNanos =
-                    waits ? Math.max(0, batches.waitNanos() - (System.nanoTime() - open.sinceNanos())) : 0;
-            if (remainingNanos == 0 && !mayLackReadyElements) {
-                break;
+        // Before the call, so that a late response does not postpone the first renewal.
+        long askedNanos = System.nanoTime();
+        List<Delivery<E>> received;
+        try {
+            received = queue.receive(receive.max(), Duration.ofNanos(receive.waitNanos()), settings.lease());
+        } catch (InterruptedException e) { // by a pause or close, or by a codec
+            thread.exitReceive();
+            if (thread.isInListener()) {
+                Thread.currentThread().interrupt(); // it was meant for the listener
             }
-            mayLackReadyElements = false;
-            List<HeldDelivery<E>> more = tryReceive(
-                    thread, batches.max() - batch.size(), Duration.ofNanos(Math.min(remainingNanos, sliceNanos)));
-            if (more == null) {
-                break;
-            } else if (!more.isEmpty() && !mayJoin(more, batch)) {
-                leases.release(more);
-                break;
-            }
-            batch.addAll(more);
+            return (core, now) -> core.received(thread, List.of(), QueueTraits.UNKNOWN, true, now);
+        } catch (RuntimeException | Error e) {
+            thread.exitReceive();
+            return failed(thread, e);
         }
-        return new HeldBatch<>(batch);
+        boolean isAborted = thread.exitReceive();
+        List<Element> held = hold(received, thread.decodedBytes() - decodedBefore, askedNanos);
+        QueueTraits traits = held.isEmpty()
+                ? QueueTraits.UNKNOWN
+                : HeldDelivery.of(held.getFirst()).port().traits();
+        if (thread.isReceiver()) {
+            quietFailures = 0;
+            outageLog.recovered();
+        }
+        return (core, now) -> core.received(thread, held, traits, isAborted, now);
     }
 
-    private boolean mayGrow(ConsumerThread thread, OpenBatch<E> open) {
-        return open.elements().size() < order.limit(batches.max())
-                && !isDeliveredAlone(open.elements().getFirst())
-                && WorkerDelivery.standingOf(open.elements().getFirst().delivery()) == Standing.HELD
-                && buffer.isAccepting()
-                && !leases.hasUnconfirmedReleases()
-                && bytes(thread, open) < BatchLimits.MAX_BYTES;
-    }
-
-    /** One receive never has two elements of an ordered key, but an element of the batch can have left the queue since it was received. */
-    private boolean mayJoin(List<HeldDelivery<E>> more, List<HeldDelivery<E>> batch) {
-        Set<String> keys = more.stream()
-                .flatMap(held -> held.delivery().orderingKey().stream())
-                .collect(Collectors.toSet());
-        return !order.isStrict()
-                && !isDeliveredAlone(more.getFirst())
-                && (keys.isEmpty()
-                        || (more.getFirst().delivery() instanceof WorkerDelivery own && own.hasConcurrentKey())
-                        || batch.stream()
-                                .flatMap(held -> held.delivery().orderingKey().stream())
-                                .noneMatch(keys::contains));
-    }
-
-    private static boolean isDeliveredAlone(HeldDelivery<?> held) {
-        return held.delivery() instanceof WorkerDelivery own && own.isDeliveredAlone();
-    }
-
-    private long bytes(ConsumerThread thread, OpenBatch<E> batch) {
-        return thread.decodedBytes() - batch.decodedBefore() + metadataBytes(batch.elements());
-    }
-
-    /** The approximate size of the attachments and headers, which the codec does not see. */
-    private long metadataBytes(List<HeldDelivery<E>> held) {
-        long bytes = 0;
-        for (HeldDelivery<E> entry : held) {
-            bytes += entry.delivery().attachment().map(data -> data.length).orElse(0);
-            for (Map.Entry<String, String> header : entry.delivery().headers().entrySet()) {
-                bytes += header.getKey().length() + header.getValue().length();
+    private List<Element> hold(List<Delivery<E>> received, long decodedBytes, long askedNanos) {
+        if (received.isEmpty()) {
+            return List.of();
+        }
+        long leaseNanos = settings.lease().toNanos();
+        long sentNanos = sentAt(WorkerDelivery.of(received.getFirst()), leaseNanos, askedNanos);
+        boolean needsSizes = settings.autoPrefetch() || batches.max() > 1;
+        List<Element> held = new ArrayList<>(received.size());
+        for (Delivery<E> delivery : received) {
+            WorkerDelivery port = WorkerDelivery.of(delivery);
+            if (port instanceof Delivery<?> own) { // only these learn of the call of the listener
+                own.reportHolder("", false);
             }
+            long bytes = needsSizes ? Math.ceilDiv(decodedBytes, received.size()) + metadataBytes(delivery) : 0;
+            held.add(new HeldDelivery<>(delivery, port, bytes, new LeaseTimer(leaseNanos, sentNanos)));
+        }
+        return held;
+    }
+
+    /** The time for which a receive has waited for an element is not part of the lease, and must not cause a renewal. */
+    private static long sentAt(WorkerDelivery first, long leaseNanos, long askedNanos) {
+        long remaining = first.remainingLeaseNanos();
+        long now = System.nanoTime();
+        long age = new LeaseTimer(leaseNanos, 0).validUntil() - remaining;
+        return remaining == 0 ? askedNanos : now - Math.min(age, now - askedNanos);
+    }
+
+    /** The approximate size of the attachment and headers, which the codec does not see. */
+    private static long metadataBytes(Delivery<?> delivery) {
+        long bytes = delivery.attachment().map(data -> data.length).orElse(0);
+        for (Map.Entry<String, String> header : delivery.headers().entrySet()) {
+            bytes += header.getKey().length() + header.getValue().length();
         }
         return bytes;
     }
 
-    /** Whether a worker may receive its next elements itself. */
-    boolean mayBypass() {
-        return buffer.mayBypass() && !leases.hasUnconfirmedReleases();
-    }
-
-    /**
-     * Receives the ready elements of a batch for the current worker thread, which saves two thread switches. Returns null if none is ready
-     * or the call fails. The worker then turns to the buffer, and the receiver thread reports a lasting failure.
-     */
-    @Nullable
-    OpenBatch<E> receiveReady(ConsumerThread thread) {
-        long decodedBefore = thread.decodedBytes();
-        boolean wasLimited = order.isStrict();
-        List<HeldDelivery<E>> held = tryReceive(thread, batches.max(), Duration.ZERO);
-        if (held == null) {
-            return null;
-        } else if (!held.isEmpty() && buffer.isAccepting()) {
-            return new OpenBatch<>(new ArrayList<>(held), System.nanoTime(), decodedBefore, wasLimited);
+    /** A handler turns to the buffer after a failure, so the receiver thread reports every lasting one. */
+    private SharedCore.Event failed(ConsumerThread thread, Throwable e) {
+        if (!thread.isReceiver()) {
+            LOG.debug("queue={}: cannot receive further elements", name, Printable.trace(e));
+        } else if (e instanceof ConfigurationException && Names.isTemporary(name)) {
+            // Any other queue can be recreated or changed, so no other error is fatal.
+            LOG.warn("queue={}: closing its consumer: {}", name, Printable.message(e.getMessage()));
+            closeConsumer.run();
+        } else {
+            int quiet = quietFailures;
+            quietFailures = Math.max(0, quiet - 1);
+            if (quiet == 0 || !(e instanceof ConfigurationException)) {
+                outageLog.failed("receive", e);
+            }
         }
-        leases.release(held);
-        return null;
+        return (core, now) -> core.receiveFailed(thread, now);
     }
 
-    /** Returns null if the call fails. */
-    private @Nullable List<HeldDelivery<E>> tryReceive(ConsumerThread thread, int wanted, Duration wait) {
+    SharedCore.Event confirmRelease(ConsumerThread thread, Element element) {
         try {
-            return receive(thread, wanted, wait);
-        } catch (InterruptedException | RuntimeException | Error e) {
-            LOG.debug("queue={}: cannot receive further elements", queue.name(), Printable.trace(e));
-            if (e instanceof InterruptedException && thread.isInListener()) {
-                Thread.currentThread().interrupt(); // it was meant for the listener
-            }
-            return null;
+            HeldDelivery.of(element).delivery().release(); // it has no effect if the earlier call had one
+        } catch (NotExecutedException | OutcomeUnknownException e) {
+            return failed(thread, e);
+        } catch (RuntimeException e) {
+            LOG.debug(
+                    "queue={} {}: cannot release the element; its lease will expire", name, element, Printable.trace(e));
         }
+        return (core, _) -> core.released(element, Outcome.DONE);
     }
 
-    /** Returns the elements that the consumer may keep, with their leases tracked, and releases the others. */
-    private List<HeldDelivery<E>> receive(ConsumerThread thread, int wanted, Duration wait)
-            throws InterruptedException {
-        List<Delivery<E>> received;
-        boolean aborted;
-        long asked =
-                System.nanoTime(); // before the call, so that a late response does not postpone the first extension
-        thread.enterReceive();
-        try { // a pause or close before enterReceive() found no call to interrupt
-            received = buffer.isStopped() ? List.of() : queue.receive(order.limit(wanted), wait, settings.lease());
-        } finally {
-            aborted = thread.exitReceive();
-        }
-        long sentAt = sentAt(received, asked);
-        List<HeldDelivery<E>> held = received.stream()
-                .map(delivery -> new HeldDelivery<>(
-                        delivery, new LeaseTimer(settings.lease().toNanos(), sentAt)))
-                .toList();
+    SharedCore.Event readOrder(ConsumerThread thread) {
         try {
-            leases.add(held);
-            for (Delivery<E> delivery : received) {
-                if (delivery instanceof WorkerDelivery) { // only these learn of the call of the listener
-                    delivery.reportHolder("", false);
-                }
-            }
-            if (!received.isEmpty() && received.getFirst() instanceof WorkerDelivery own) {
-                buffer.setQueueLimit(own.queueLimit());
-            }
-            int usable = aborted ? 0 : order.usable(held.size(), wanted);
-            if (usable < held.size()) {
-                leases.release(held.subList(usable, held.size()));
-            }
-            return held.subList(0, usable);
-        } catch (RuntimeException | Error e) {
-            leases.abandon(held);
-            throw e;
+            boolean strict = queue.isStrictlyOrdered();
+            return (core, now) -> core.orderRead(thread, strict, now);
+        } catch (RuntimeException e) {
+            LOG.debug("queue={}: cannot read its order", name, Printable.trace(e));
+            return (core, now) -> core.orderRead(thread, null, now);
         }
     }
 
-    /** The time for which a receive has waited for an element is not part of the lease, and must not cause a renewal. */
-    private long sentAt(List<Delivery<E>> received, long asked) {
-        if (received.isEmpty() || !(received.getFirst() instanceof WorkerDelivery own)) {
-            return asked;
-        }
-        long now = System.nanoTime();
-        long age = new LeaseTimer(settings.lease().toNanos(), 0).validUntil() - own.remainingLeaseNanos();
-        return now - Math.min(age, now - asked);
+    SharedCore.Event readTraits(ConsumerThread thread, Element element) {
+        QueueTraits traits = HeldDelivery.of(element).port().traits();
+        return (core, _) -> core.traitsRead(thread, traits);
+    }
+
+    SharedCore.Event inspect(ConsumerThread thread, Effect.Inspect inspect) {
+        List<Element> elements = inspect.elements();
+        Standing first = HeldDelivery.of(elements.getFirst()).port().standing();
+        Growth growth = HeldDelivery.of(elements.getLast())
+                .port()
+                .growth(elements.stream().map(Element::id).toList(), inspect.room(), batches.waitNanos());
+        return (core, now) -> core.inspected(thread, first, growth, now);
     }
 }

@@ -1,9 +1,9 @@
 package io.ngrid.runtime.worker;
 
 import io.ngrid.api.ConsumerSettings;
+import io.ngrid.runtime.worker.core.Agent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,80 +12,57 @@ import org.slf4j.LoggerFactory;
  * thread count is bounded by {@code concurrency} workers, one receiver, one acknowledger and {@link ConsumerSettings#MAX_HUNG_THREADS}
  * additional threads.
  */
-final class Supervisor<E> {
+final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
     private final String queue;
     private final Class<?> listener;
     private final ConsumerSettings settings;
-    private final PrefetchBuffer<HeldBatch<E>> buffer;
-    private final LeaseKeeper<E> leases;
-    private final Worker<E> worker;
-    private final Receiver<E> receiver;
-    private final Acknowledger<E> acknowledger;
+    private final EffectLoop<?> loop;
     private final List<ConsumerThread> acknowledgers = new ArrayList<>();
     private final List<ConsumerThread> workers = new ArrayList<>();
     private final List<ConsumerThread> receivers = new ArrayList<>();
     private long workersStarted;
     private boolean stopped;
+    private volatile boolean suspended;
 
-    Supervisor(
-            String queue,
-            Class<?> listener,
-            ConsumerSettings settings,
-            PrefetchBuffer<HeldBatch<E>> buffer,
-            LeaseKeeper<E> leases,
-            Worker<E> worker,
-            Receiver<E> receiver,
-            Acknowledger<E> acknowledger) {
+    Supervisor(String queue, Class<?> listener, ConsumerSettings settings, EffectLoop<?> loop) {
         this.queue = queue;
         this.listener = listener;
         this.settings = settings;
-        this.buffer = buffer;
-        this.leases = leases;
-        this.worker = worker;
-        this.receiver = receiver;
-        this.acknowledger = acknowledger;
+        this.loop = loop;
     }
 
     /** Checks all threads and starts missing ones. An interrupted call has until the next check to return. */
-    void check(long nowNanos) {
-        if (checkThreads(nowNanos)) {
-            leases.releaseBatches(buffer.isSuspended() ? buffer.drain() : buffer.drainPrefetched());
-        }
-    }
-
-    /** Returns whether prefetched elements should be released to other consumers. */
-    private synchronized boolean checkThreads(long nowNanos) {
+    synchronized void check(long nowNanos) {
         checkCalls(receivers, nowNanos);
-        boolean interrupted = checkCalls(workers, nowNanos);
-        if (stopped) {
-            return false;
+        if (checkCalls(workers, nowNanos)) {
+            loop.core().report((core, _) -> core.listenerTimedOut());
         }
-        boolean suspended = updateSuspension();
-        replaceEndedThreads();
-        return suspended || interrupted;
+        if (!stopped) {
+            updateSuspension();
+            startMissingThreads();
+        }
     }
 
-    /** A thread ends unexpectedly if it runs out of memory outside the listener. */
-    synchronized void replaceEndedThreads() {
-        if (stopped) {
-            return;
-        }
-        for (List<ConsumerThread> threads : List.of(acknowledgers, workers, receivers)) {
-            threads.removeIf(thread -> !thread.thread().isAlive());
-        }
+    boolean isSuspended() {
+        return suspended;
+    }
+
+    /** A thread is missing if it is retired, or could not be started. */
+    private void startMissingThreads() {
+        acknowledgers.removeIf(thread -> !thread.thread().isAlive());
         if (acknowledgers.isEmpty() && settings.prefetch() > 0) {
-            start(acknowledgers, "ack", thread -> acknowledger.run());
+            start(acknowledgers, Agent.Role.ACKNOWLEDGER, "ack");
         }
-        if (buffer.isSuspended()) {
+        if (suspended) {
             return;
         }
         for (long i = active(workers); i < settings.concurrency(); i++) {
-            start(workers, Long.toString(++workersStarted), worker::run);
+            start(workers, Agent.Role.HANDLER, Long.toString(++workersStarted));
         }
         if (active(receivers) == 0) {
-            start(receivers, "receive", receiver::run);
+            start(receivers, Agent.Role.RECEIVER, "receive");
         }
     }
 
@@ -94,6 +71,7 @@ final class Supervisor<E> {
         boolean interrupted = false;
         for (ConsumerThread thread : threads) {
             if (thread.retireIfHung()) {
+                loop.core().report((core, _) -> core.retire(thread));
                 LOG.warn(
                         "queue={} listener={} thread={}: the thread has ignored an interrupt and gets no more work",
                         queue,
@@ -119,10 +97,15 @@ final class Supervisor<E> {
         return interrupted;
     }
 
-    private boolean updateSuspension() {
+    private void updateSuspension() {
         long hung = threads().stream().filter(ConsumerThread::isRetired).count();
         boolean suspend = hung > ConsumerSettings.MAX_HUNG_THREADS;
-        if (suspend && !buffer.isSuspended()) {
+        if (suspend == suspended) {
+            return;
+        }
+        loop.core().report((core, _) -> core.setSuspended(suspend));
+        suspended = suspend;
+        if (suspend) {
             LOG.error(
                     "queue={} listener={} hung_threads={}: the worker is suspended until at most {} threads hang; earlier warnings"
                             + " show their stacks. Unblock them, or restart the process",
@@ -130,32 +113,20 @@ final class Supervisor<E> {
                     listener.getName(),
                     hung,
                     ConsumerSettings.MAX_HUNG_THREADS);
-        } else if (!suspend && buffer.isSuspended()) {
+        } else {
             LOG.info("queue={} listener={} hung_threads={}: the worker resumes", queue, listener.getName(), hung);
         }
-        buffer.setSuspended(suspend);
-        return suspend;
     }
 
     private static long active(List<ConsumerThread> threads) {
         return threads.stream().filter(thread -> !thread.isRetired()).count();
     }
 
-    private void start(List<ConsumerThread> threads, String role, Consumer<ConsumerThread> task) {
+    private void start(List<ConsumerThread> threads, Agent.Role role, String suffix) {
         ConsumerThread started =
-                new ConsumerThread("ngrid-consumer-" + queue + "-" + role, listener.getClassLoader(), task);
+                new ConsumerThread(role, "ngrid-consumer-" + queue + "-" + suffix, listener.getClassLoader(), loop::run);
         threads.add(started); // first, so that no thread runs unsupervised
         started.thread().start();
-    }
-
-    /** Releases the elements that were received early for listeners that continue for long. */
-    void releaseOverdue(long nowNanos) {
-        for (ConsumerThread thread : workers()) {
-            EarlyReceive<?> early = thread.earlyReceive();
-            if (early != null) {
-                early.releaseIfOverdue(nowNanos);
-            }
-        }
     }
 
     /** Stops starting threads and interrupts the current receives. */
@@ -166,14 +137,6 @@ final class Supervisor<E> {
 
     synchronized void interruptReceive() {
         threads().forEach(ConsumerThread::abortReceive);
-    }
-
-    synchronized List<ConsumerThread> workers() {
-        return List.copyOf(workers);
-    }
-
-    synchronized List<ConsumerThread> receivers() {
-        return List.copyOf(receivers);
     }
 
     synchronized List<ConsumerThread> threads() {

@@ -10,7 +10,6 @@ import io.ngrid.api.QueueListener;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.runtime.CapacityReachedException;
 import io.ngrid.runtime.ForwardingDelivery;
-import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.runtime.WorkerDelivery.PendingAck;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +38,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     private final HeldDelivery<E> held;
     private final Delivery<E> delivery;
-    private final @Nullable EarlyReceive<E> early;
+    private final ListenerEvents events;
+    private final @Nullable ConsumerThread receivingEarly;
     private final ListenerTransactions transactions;
     private volatile boolean reportedLost;
     private volatile boolean deadLetter;
@@ -53,11 +53,12 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private boolean ackAwaitsCommit;
     private boolean rolledBack;
 
-    /** @param early null if the next element is never received before the listener has returned */
-    TrackingDelivery(HeldDelivery<E> held, @Nullable EarlyReceive<E> early, ListenerTransactions transactions) {
+    /** @param receivingEarly the listener's thread; null if the next element is never received before the listener has returned */
+    TrackingDelivery(HeldDelivery<E> held, ListenerEvents events, @Nullable ConsumerThread receivingEarly, ListenerTransactions transactions) {
         this.held = held;
         this.delivery = held.delivery();
-        this.early = early;
+        this.events = events;
+        this.receivingEarly = receivingEarly;
         this.transactions = transactions;
     }
 
@@ -161,7 +162,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** See {@link StepOutcomes#failed}. */
     synchronized void recordFailedStep(RuntimeException failure) {
-        refusal = Refusals.find(failure);
+        refusal = Failure.refusalIn(failure);
     }
 
     /** Why NGrid refused the latest step, if that reason passes; otherwise null. */
@@ -332,7 +333,10 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** Sends an acknowledgement of the listener, if possible together with the receive of the next element. */
     private AtomicResult acknowledge(List<AtomicPart> parts, Supplier<AtomicResult> alone) {
-        return early == null ? alone.get() : early.acknowledge(delivery, parts, alone);
+        // A listener can keep its delivery, and use it during a later call.
+        return receivingEarly != null && receivingEarly.isHandling(held)
+                ? events.acknowledge(receivingEarly, held.port(), parts, alone)
+                : alone.get();
     }
 
     @Override
@@ -370,7 +374,7 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     /** Starts the step of the added parts. Waiting for it has the effects of {@link #ackWith} on this object. */
     PendingAck startAddedParts(boolean withNext) {
-        PendingAck started = takeAddedParts().start(delivery, withNext);
+        PendingAck started = takeAddedParts().start(held.port(), withNext);
         return () -> {
             AtomicResult result = step(started::await);
             if (result.status() == AtomicResult.Status.LOCK_LOST) { // only the log can report these results
@@ -396,14 +400,14 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
 
     @Override
     public void nack(Duration delay, String reason) {
-        boolean isLast = delivery instanceof WorkerDelivery own && own.isLastAttempt();
+        boolean isLast = held.port().traits().isLastAttempt();
         settle(() -> delivery.nack(delay, reason));
         deadLetter = isLast;
     }
 
     @Override
     public void release(Duration delay) {
-        settle(() -> delivery.release(delay));
+        events.release(delivery, delay, () -> settle(() -> delivery.release(delay)));
     }
 
     @Override

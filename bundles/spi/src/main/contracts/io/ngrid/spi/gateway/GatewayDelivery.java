@@ -23,6 +23,13 @@ public interface GatewayDelivery {
     boolean neverExpires();
 
     /**
+     * Looks up, without asking the cluster, whether several elements of one ordering key may run together.
+     *
+     * @return true if the queue has a {@code key.in.flight.max} above 1
+     */
+    boolean hasConcurrentKey();
+
+    /**
      * See {@link io.ngrid.runtime.WorkerDelivery#startRenewal}.
      *
      * @param lease the new lease

@@ -436,7 +436,7 @@ final class Dispatcher {
             idleDrain.interrupt();
             Delivery<byte[]> first = batch.items().getFirst().delivery();
             if (first instanceof WorkerDelivery own) {
-                keepsOnlyOne = window.setQueueLimit(own.queueLimit());
+                keepsOnlyOne = window.setQueueLimit(own.traits().limit());
             }
             keepsOnlyOne |= first != null && window.received(first.id().receipt());
         }

@@ -1,7 +1,6 @@
 package io.ngrid.amqp.consume;
 
 import io.ngrid.api.Delivery;
-import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import org.apache.qpid.protonj2.types.Binary;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +65,6 @@ final class Lease {
 
     /** Whether the later messages of its group depend on it. They do not if the queue lets them run together [Q59]. */
     boolean isOrdered() {
-        return group != null && !(delivery instanceof WorkerDelivery own && own.hasConcurrentKey());
+        return group != null && !(delivery instanceof GatewayDelivery own && own.hasConcurrentKey());
     }
 }

@@ -15,18 +15,18 @@ import io.ngrid.node.command.AttemptCount;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
-import io.ngrid.node.command.Result;
 import io.ngrid.node.metrics.ConsumerMeter;
-import io.ngrid.node.state.DeliveryStanding;
+import io.ngrid.node.state.DeliveryPredictions;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.runtime.LimitedPrefetch;
+import io.ngrid.runtime.Growth;
+import io.ngrid.runtime.QueueTraits;
 import io.ngrid.runtime.RetryDelays;
 import io.ngrid.runtime.StackTraceText;
 import io.ngrid.runtime.Standing;
 import io.ngrid.runtime.WorkerDelivery;
+import io.ngrid.runtime.WorkerDelivery.PendingAck;
 import io.ngrid.spi.gateway.GatewayDelivery;
 import io.ngrid.spi.gateway.Settlement;
 import java.time.Duration;
@@ -180,10 +180,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     @Override
-    public boolean deferAck() {
-        handling.end(System.nanoTime(), true);
-        GridState state = client.state();
-        return envelope.orderingKey() == null && state != null && ExpectedElements.ignoresAcks(state, id.queue());
+    public void handlingEnded(long nowNanos) {
+        handling.end(nowNanos, true);
     }
 
     @Override
@@ -222,79 +220,20 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     @Override
-    public LimitedPrefetch.Limit queueLimit() {
-        QueueState queue = replica();
-        if (queue == null || !DeliveryLimits.applyTo(queue)) {
-            return LimitedPrefetch.Limit.NONE;
-        } else if (DeliveryLimits.rate(queue) == null && !queue.isFair()) {
-            return LimitedPrefetch.Limit.IN_FLIGHT;
-        }
-        // In a fair queue, a prefetched element takes a slot of its key, which would then wait for the job of another
-        // key.
-        return queue.isFair() || ExpectedElements.limitsInFlight(client.state(), id.queue())
-                ? LimitedPrefetch.Limit.BOTH
-                : LimitedPrefetch.Limit.RATE;
+    public QueueTraits traits() {
+        return DeliveryPredictions.traits(client.state(), id, attempt);
+    }
+
+    @Override
+    public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
+        return DeliveryPredictions.growth(client.state(), id, batch, room, waitNanos);
     }
 
     @Override
     public boolean hasConcurrentKey() {
-        QueueState queue = replica();
+        GridState state = client.state();
+        QueueState queue = state == null ? null : state.queue(id.queue());
         return queue != null && queue.hasConcurrentKeys();
-    }
-
-    /** The queue as this node has applied it. */
-    private @Nullable QueueState replica() {
-        GridState state = client.state();
-        return state == null ? null : state.queue(id.queue());
-    }
-
-    @Override
-    public boolean allowsEarlyReceive() {
-        QueueState queue = replica();
-        return queue != null
-                && !DeliveryLimits.applyTo(queue)
-                && !queue.usesPriorities()
-                && queue.maxDeliveries() != 1
-                && hasBacklog();
-    }
-
-    @Override
-    public boolean isLastAttempt() {
-        QueueState queue = replica();
-        return queue != null && queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries();
-    }
-
-    @Override
-    public boolean delaysOthers() {
-        GridState state = client.state();
-        return state != null && ExpectedElements.needsAck(state, id.queue(), id.receipt());
-    }
-
-    @Override
-    public boolean isDeliveredAlone() {
-        QueueState queue = replica();
-        return queue != null && queue.deliversAloneAfter(attempt - 1);
-    }
-
-    @Override
-    public boolean hasBacklog() {
-        GridState state = client.state();
-        if (state == null) {
-            return false;
-        }
-        if (ExpectedElements.needsAck(state, id.queue(), id.receipt())) {
-            return ExpectedElements.followsAck(state, id);
-        }
-        QueueState queue = state.queue(id.queue());
-        long ready = queue == null ? 0 : DeliveryLimits.receivable(queue, state.time(), 2);
-        // Until this node has applied the receive, it counts this element as ready.
-        return ready > 1
-                || (ready == 1
-                        && DeliveryStanding.isLeased(
-                                state,
-                                id.queue(),
-                                new Result.Received(
-                                        id.created(), id.receipt(), List.of(id.sequence()), List.of((long) attempt))));
     }
 
     @Override
@@ -328,7 +267,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
                     attempt,
                     deadLetterQueue,
                     Printable.of(reason));
-        } else if (isLastAttempt() && Names.isTemporary(id.queue())) {
+        } else if (Names.isTemporary(id.queue()) && traits().isLastAttempt()) {
             LOG.warn(
                     "queue={} sequence={} attempt={} dropped=1 reason=\"{}\": this was its last attempt, and a temporary queue keeps no dead letters",
                     id.queue(),

@@ -395,7 +395,7 @@ final class QueueReceiver<E> {
         DeliveryId id = delivery.id();
         ClusterDelivery<E> original = delivery instanceof ClusterDelivery<E> own ? own : null;
         // After an update of the node bundle, the original has another class loader.
-        LongSupplier remaining = delivery instanceof WorkerDelivery timed ? timed::remainingLeaseNanos : () -> 0;
+        LongSupplier remaining = WorkerDelivery.of(delivery)::remainingLeaseNanos;
         return new ClusterDelivery<>(
                 client,
                 calls.timeoutNanos(),

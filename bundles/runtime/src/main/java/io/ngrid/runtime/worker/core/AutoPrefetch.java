@@ -1,13 +1,13 @@
-package io.ngrid.runtime.worker;
+package io.ngrid.runtime.worker.core;
 
-import java.util.concurrent.TimeUnit;
+import io.ngrid.runtime.LimitedPrefetch;
 
 /**
- * Sizes a prefetch buffer to the elements that its workers will start within {@link #HORIZON_NANOS}. Reads no clock and
- * is not thread-safe.
+ * Sizes a prefetch buffer to the elements that its workers will start within {@link #HORIZON_NANOS}. An element is the input of
+ * one call here, and so can be a batch.
  */
 final class AutoPrefetch {
-    static final long HORIZON_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    static final long HORIZON_NANOS = LimitedPrefetch.HORIZON_NANOS;
 
     /** The encoded size of a full buffer. One receive can exceed it, because sizes are known only afterwards. */
     static final long MAX_BYTES = 16 << 20;
@@ -49,13 +49,10 @@ final class AutoPrefetch {
         finishedPerHorizon = Math.min(finishedPerHorizon * retained + 1, max + concurrency);
     }
 
-    /** Records a batch that has entered the buffer, and its encoded size. */
-    void added(int count, long bytes) {
-        if (count > 0) {
-            added += count;
-            bytesPerElement =
-                    Math.max((double) bytes / count, bytesPerElement * Math.pow(SIZE_DECAY_PER_ELEMENT, count));
-        }
+    /** Records an element that has entered the buffer, and its encoded size. */
+    void added(long bytes) {
+        added++;
+        bytesPerElement = Math.max((double) bytes, bytesPerElement * SIZE_DECAY_PER_ELEMENT);
     }
 
     /**

@@ -1,0 +1,47 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.api.DeliveryId;
+import io.ngrid.runtime.Growth;
+import java.util.List;
+
+/** Determines when a further element can join a worker's incomplete batch [W8]. */
+public final class BatchGrowth {
+    private BatchGrowth() {}
+
+    /**
+     * @param room the number of elements that the batch lacks
+     * @param waitEnd a log time by which its wait has ended
+     */
+    public static Growth of(QueueState queue, List<DeliveryId> batch, int room, long waitEnd) {
+        // Otherwise a backlog of few keys would drain by one batch per wait, and could grow without limit.
+        if (queue.held().blocked() >= room && successors(queue, batch) >= room) {
+            return Growth.AFTER_THIS_BATCH;
+        } else if (DeliveryLimits.inFlightRoom(queue) > 0 && (hasUpcoming(queue, waitEnd) || takesOffer(queue, batch))) {
+            return Growth.POSSIBLE;
+        }
+        return queue.held().inFlight() > batch.size() ? Growth.AFTER_OTHER_DELIVERIES : Growth.AFTER_THIS_BATCH;
+    }
+
+    /** The number of elements that wait for the ordering keys of the batch. */
+    private static long successors(QueueState queue, List<DeliveryId> batch) {
+        OrderingKeys keys = queue.deliveries().ordering().indexed();
+        return batch.stream()
+                .map(id -> queue.record(id.sequence()))
+                .mapToLong(record -> record == null ? 0 : record.orderingKey())
+                .distinct()
+                .mapToObj(keys::get)
+                .mapToLong(key -> key == null ? 0 : key.blocked().size() + key.redriven().size())
+                .sum();
+    }
+
+    private static boolean hasUpcoming(QueueState queue, long waitEnd) {
+        return queue.size() > 0 || queue.deliveries().records().others().aggregate() <= waitEnd;
+    }
+
+    /** The size of the next element is unknown, so the smallest of the batch stands for it. */
+    private static boolean takesOffer(QueueState queue, List<DeliveryId> batch) {
+        int bytes = batch.stream().mapToInt(id -> queue.sizeOf(id.sequence())).min().orElse(0);
+        return queue.hasRoom(1, bytes)
+                || (queue.dropsFor(bytes) && (queue.held().blocked() > 0 || queue.isTemporary()));
+    }
+}

@@ -1,0 +1,111 @@
+package io.ngrid.runtime.worker.core;
+
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.runtime.LimitedPrefetch;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The batches that wait for a handler, and the demand for more. That is limited to the idle handlers plus the prefetch, so
+ * that elements do not accumulate in one process while another is idle [W6].
+ */
+final class Prefetch {
+    /** Grows while elements cannot start. Otherwise a lasting cause would have the worker receive and release them in a loop. */
+    final Backoff backoff = new Backoff();
+
+    @SuppressWarnings("JdkObsolete") // an ArrayDeque is corrupt after it has failed to grow
+    private final Queue<Batch> buffered = new LinkedList<>();
+
+    private final int configured;
+    private final @Nullable AutoPrefetch auto;
+    private final LimitedPrefetch limited = new LimitedPrefetch();
+    private final Leases leases;
+    private final Agents agents;
+
+    /** Whether the elements of a failed batch are being received, one per idle handler [W7]. */
+    boolean isIsolating;
+
+    /** @param configured the prefetch, in batches */
+    Prefetch(ConsumerSettings settings, int configured, Leases leases, Agents agents, long now) {
+        this.configured = configured;
+        this.auto = settings.autoPrefetch() ? new AutoPrefetch(settings.concurrency(), configured, now) : null;
+        this.leases = leases;
+        this.agents = agents;
+    }
+
+    boolean isEnabled() {
+        return configured > 0;
+    }
+
+    /** The number of batches to receive. It is 0 until a handler exists. */
+    int demand(long now) {
+        return agents.hasHadHandler() ? agents.idleHandlers() + limit(now) - buffered.size() : 0;
+    }
+
+    int limit(long now) {
+        return allowsOnlyIdleHandlers() ? 0 : Math.min(auto == null ? configured : auto.limit(), limited.max(now));
+    }
+
+    private boolean allowsOnlyIdleHandlers() {
+        return isIsolating || limited.forbidsPrefetch();
+    }
+
+    /**
+     * How many batches of a receive the worker may keep, because that receive may have been sized before a limit was known.
+     * A rate alone has already bounded it, and a release would waste its grants.
+     */
+    int room(long now) {
+        return allowsOnlyIdleHandlers() ? demand(now) : Integer.MAX_VALUE;
+    }
+
+    void setQueueLimit(LimitedPrefetch.Limit limit) {
+        limited.set(limit);
+    }
+
+    /** Records the time for which a call has occupied a handler. */
+    void finished(long startNanos, long now) {
+        limited.finished(now);
+        if (auto != null) {
+            auto.finished(now - startNanos);
+        }
+    }
+
+    void add(Batch batch) {
+        buffered.add(batch);
+        if (auto != null) {
+            auto.added(batch.bytes);
+        }
+        agents.wakeIdleHandler();
+    }
+
+    @Nullable
+    Batch poll() {
+        return buffered.poll();
+    }
+
+    boolean isEmpty() {
+        return buffered.isEmpty();
+    }
+
+    /** Omits wrapped deliveries, whose code must not delay the timer. */
+    List<Element> ownElements() {
+        return buffered.stream()
+                .flatMap(batch -> batch.elements.stream())
+                .filter(element -> !element.isWrapped)
+                .toList();
+    }
+
+    /** With automatic prefetch, whether the oldest batch has waited too long. */
+    boolean isOverdue(long now) {
+        return auto != null && auto.checkOverdue(buffered.size(), now);
+    }
+
+    /** Allocates nothing. */
+    void dropAll() {
+        for (Batch batch = buffered.poll(); batch != null; batch = buffered.poll()) {
+            leases.drop(batch.elements);
+        }
+    }
+}
