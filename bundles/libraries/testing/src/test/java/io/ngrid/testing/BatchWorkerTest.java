@@ -12,6 +12,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueElement;
@@ -20,15 +21,18 @@ import io.ngrid.testlog.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of docs/java/batches.md. */
@@ -278,23 +282,142 @@ class BatchWorkerTest {
         assertThat(calls).containsExactly("a1 b1 c1");
     }
 
-    @Test
-    void theRestOfAFailedBatchStaysWithTheWorkerUntilTheQueueIsPaused() throws InterruptedException {
-        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "bad");
-        CountDownLatch gate = new CountDownLatch(1);
-        try (QueueConsumer consumer = orders.consume(WAITING, recording(batch -> {
-            failFor("bad", batch);
-            gate.await();
-        }))) {
-            assertThat(List.of(calls.take(), calls.take())).containsExactly("a1 b1 bad1", "a1");
-            assertThat(orders).isEmpty();
-
-            orders.admin().pause();
-            awaitInFlight(orders, 1);
-            gate.countDown();
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 6", "true, 0", "true, 6"})
+    void aHealthyWorkerGetsTheRestOfAFailedBatch(boolean hangs, int prefetch) throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET, "a", "b", "c", "d", "e", "f");
+        ConsumerSettings settings = WAITING.withPrefetch(prefetch).withShutdownGrace(Duration.ZERO);
+        CountDownLatch isBlocked = new CountDownLatch(1);
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        BatchListener<String> sick = batch -> {
+            if (batch.size() == 1) {
+                isBlocked.countDown();
+                end.join();
+            } else if (hangs) {
+                end.get();
+            }
+            throw new IllegalStateException("no connection is available");
+        };
+        Duration limit = Duration.ofSeconds(hangs ? 3 : 3_600);
+        try (QueueConsumer _ = orders.consume(settings.withLease(Duration.ofSeconds(3)).withHandlingMax(limit), sick)) {
+            isBlocked.await();
+            try (QueueConsumer _ = orders.consume(WAITING.withBatch(5, ConsumerSettings.MAX_BATCH_WAIT), recorder)) {
+                assertThat(calls.take()).isEqualTo("b1 c1 d1 e1 f1");
+            } finally {
+                end.complete(true);
+            }
         }
-        assertThat(calls).isEmpty();
-        assertThat(orders).containsExactly("b", "bad");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aBadElementMakesNoDeadLetterOfAnotherAmongSeveralWorkers(int concurrency) {
+        DistributedQueue<String> orders = queue(
+                DeliverySettings.UNSET.withMaxDeliveries(1),
+                IntStream.range(0, 300).mapToObj(i -> i % 70 == 9 ? "bad" : "good").toArray(String[]::new));
+        AtomicInteger handled = new AtomicInteger();
+        BatchListener<String> listener = batch -> {
+            failFor("bad", batch);
+            handled.addAndGet(batch.size());
+        };
+        ConsumerSettings settings = ConsumerSettings.DEFAULT.withBatch(40, Duration.ZERO).withConcurrency(concurrency);
+        try (QueueConsumer _ = orders.consume(settings, listener);
+                QueueConsumer _ = orders.consume(settings.withAutoPrefetch(), listener)) {
+            await().forever().until(() -> handled.get() + orders.deadLetters(0, 300).size() >= 300);
+        }
+        assertThat(handled).hasValue(295);
+        assertThat(orders.deadLetters(0, 300)).hasSize(5);
+    }
+
+    @Test
+    void aFailedBatchRepeatsNoElementOfAHeldKey() {
+        DistributedQueue<String> orders = queue(
+                DeliverySettings.UNSET.withOption("order", "fair").withOption("key.in.flight.max", "2"));
+        orders.offerAll(List.of("ax", "ay", "bx"), element -> OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
+
+        grid.runUntilIdle(orders, WAITING, recording(batch -> {
+            if (batch.size() == 3) {
+                batch.getFirst().release(Duration.ofHours(1));
+                throw new IllegalStateException("the tenant's limit is reached");
+            }
+        }));
+
+        assertThat(calls).hasSize(2).last().isEqualTo("bx1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"capacity", "bytes", "drop-oldest", "delayed", "in.flight.max"})
+    void aBatchStartsWhenNothingMoreCanArrive(String limit) throws InterruptedException {
+        QueueSettings plain = QueueSettings.of("orders", "string");
+        DistributedQueue<String> orders = grid.queue(
+                switch (limit) {
+                    case "capacity" -> plain.withCapacity(2);
+                    case "bytes" -> plain.with(DeliverySettings.UNSET.withCapacityBytes(2_500L));
+                    case "drop-oldest" -> plain.withCapacity(2).withFullPolicy(FullPolicy.DROP_OLDEST);
+                    case "delayed" -> plain.withCapacity(3);
+                    default -> plain.with(DeliverySettings.UNSET.withOption("in.flight.max", "2"));
+                },
+                Codecs.string());
+        String element = "x".repeat(1_000);
+        if (limit.equals("delayed")) {
+            orders.offer(element, OfferOptions.NONE.withDelay(Duration.ofDays(1)));
+        }
+        BatchListener<String> listener = batch -> calls.add("" + batch.size());
+        try (QueueConsumer _ = orders.consume(WAITING, listener)) {
+            orders.add(element);
+            awaitInFlight(orders, 1);
+            orders.add(element);
+
+            assertThat(calls.take()).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void batchesThatTogetherFillTheirQueueStart() throws InterruptedException {
+        DistributedQueue<String> orders =
+                grid.queue(QueueSettings.of("orders", "string").withCapacity(2), Codecs.string());
+        orders.add("a");
+        Delivery<String> ofAnotherBatch =
+                orders.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow();
+        orders.add("b");
+        try (QueueConsumer _ = orders.consume(WAITING, recorder)) {
+            assertThat(calls.take()).isEqualTo("b1");
+        }
+        ofAnotherBatch.ack();
+    }
+
+    @Test
+    void aBatchOfAFullQueueWaitsForAnElementThatIsDueSoon() throws InterruptedException {
+        DistributedQueue<String> orders =
+                grid.queue(QueueSettings.of("orders", "string").withCapacity(2), Codecs.string());
+        orders.offer("late", OfferOptions.NONE.withDelay(Duration.ofMinutes(1)));
+        orders.add("a");
+        try (QueueConsumer _ = orders.consume(WAITING, recorder)) {
+            awaitInFlight(orders, 1);
+            grid.advance(Duration.ofMinutes(1));
+
+            assertThat(calls.take()).isEqualTo("a1 late1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchWaitsForOtherKeysWhileOneIsBlocked(boolean byAnotherConsumer) throws InterruptedException {
+        DistributedQueue<String> orders = queue(DeliverySettings.UNSET);
+        OfferOptions key = OfferOptions.NONE.withOrderingKey("key");
+        orders.offerAll(byAnotherConsumer ? List.of("w", "x", "y", "z") : List.of("a", "x"), _ -> key);
+        if (byAnotherConsumer) {
+            orders.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow().nack(Duration.ofHours(1));
+            orders.add("a");
+        }
+        try (QueueConsumer _ = orders.consume(WAITING, recorder)) {
+            awaitInFlight(orders, 1);
+            orders.add("b");
+            awaitInFlight(orders, 2);
+            orders.add("c");
+
+            assertThat(calls.take()).isEqualTo("a1 b1 c1");
+        }
     }
 
     @Test

@@ -267,7 +267,7 @@ class ConsumptionTest {
                 .map(thread -> Arrays.stream(thread.getValue())
                         .map(StackTraceElement::getMethodName)
                         .toList())
-                .anyMatch(methods -> methods.containsAll(List.of("awaitDemand", "parkNanos")));
+                .anyMatch(methods -> methods.contains("parkNanos") && !methods.contains("receive"));
     }
 
     @Test

@@ -1,13 +1,18 @@
 package io.ngrid.runtime.worker;
 
-import io.ngrid.runtime.Standing;
-import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.runtime.Growth;
+import io.ngrid.runtime.LimitedPrefetch;
+import io.ngrid.runtime.QueueTraits;
+import io.ngrid.runtime.StackTraceText;
+import io.ngrid.runtime.Standing;
+import io.ngrid.runtime.WorkerDelivery;
+import io.ngrid.runtime.WorkerDelivery.PendingAck;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +35,7 @@ public final class FakeQueue {
     private final List<Duration> receiveWaits = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final List<RuntimeException> injectedFailures = new ArrayList<>();
+    private final List<RuntimeException> releaseFailures = new ArrayList<>();
     private final List<Runnable> acksInFlight = new ArrayList<>();
     private Standing standing = Standing.HELD;
     private boolean delayingAcks;
@@ -103,6 +109,11 @@ public final class FakeQueue {
     public void setMetadata(Map<String, String> headers, byte[] attachment) {
         this.headers = headers;
         this.attachment = Optional.of(attachment);
+    }
+
+    /** Makes the next releases fail, whether they are asynchronous or not. */
+    public synchronized void failReleases(RuntimeException... errors) {
+        releaseFailures.addAll(List.of(errors));
     }
 
     /** Sets what every delivery reports to its worker. */
@@ -244,8 +255,41 @@ public final class FakeQueue {
         public void handlingStarted(long nowNanos) {}
 
         @Override
-        public boolean hasBacklog() {
-            return !ready().isEmpty();
+        public void handlingEnded(long nowNanos) {}
+
+        @Override
+        public String node() {
+            return "";
+        }
+
+        @Override
+        public QueueTraits traits() {
+            return new QueueTraits(LimitedPrefetch.Limit.NONE, false, false, false, !ready().isEmpty(), true, false);
+        }
+
+        @Override
+        public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
+            return Growth.POSSIBLE;
+        }
+
+        @Override
+        public void fail(Duration delay, String reason, StackTraceText trace) {
+            nack(delay, reason);
+        }
+
+        @Override
+        public void backOff(Duration delay) {
+            release(delay);
+        }
+
+        @Override
+        public CompletableFuture<Boolean> startRenewal(Duration lease, Duration timeout) {
+            return extendAsync(lease).thenApply(_ -> true);
+        }
+
+        @Override
+        public CompletableFuture<?> startRelease() {
+            return releaseAsync();
         }
 
         @Override
@@ -298,6 +342,9 @@ public final class FakeQueue {
         @Override
         public void release(Duration delay) {
             synchronized (FakeQueue.this) {
+                if (!releaseFailures.isEmpty()) {
+                    throw releaseFailures.removeFirst();
+                }
                 throwInjectedFailure();
                 if (leased.get(sequence) == this) {
                     leased.remove(sequence);

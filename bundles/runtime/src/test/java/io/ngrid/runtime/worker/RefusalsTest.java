@@ -1,6 +1,5 @@
 package io.ngrid.runtime.worker;
 
-import io.ngrid.runtime.CapacityReachedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,11 +13,10 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.runtime.CapacityReachedException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -97,18 +95,5 @@ class RefusalsTest {
             }
         };
         assertThat(firstSettlement(listener)).isEqualTo("release a");
-    }
-
-    @Test
-    void onlyConsecutiveFirstRefusalsPauseTheWorker() {
-        Refusals refusals = new Refusals(new OutageLog("orders", "complete elements"), new CountDownLatch(1));
-
-        assertThat(LongStream.range(0, 9).map(i -> refusals.refused(FULL, 1)))
-                .containsExactly(0L, 0L, 0L, 100L, 200L, 400L, 800L, 1_000L, 1_000L);
-        assertThat(refusals.refused(FULL, 2)).isZero();
-        assertThat(refusals.refused(new CapacityReachedException("invoices"), 1))
-                .isZero();
-        refusals.succeeded();
-        assertThat(refusals.refused(FULL, 1)).isZero();
     }
 }

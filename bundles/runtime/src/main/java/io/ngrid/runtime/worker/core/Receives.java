@@ -128,10 +128,8 @@ final class Receives {
 
     /** The time for which the receiver has nothing to request, which is 0 if it has. */
     long nanosUntilDemand(Agent receiver, long now) {
-        if (!isAccepting || prefetch.demand(now) <= 0) {
-            return Effect.Wait.FOREVER;
-        }
-        return Math.max(receiver.receiveBackoff.remainingNanos(now), prefetch.backoff.remainingNanos(now));
+        long backoff = Math.max(receiver.receiveBackoff.remainingNanos(now), prefetch.backoff.remainingNanos(now));
+        return backoff > 0 || (isAccepting && prefetch.demand(now) > 0) ? backoff : Effect.Wait.FOREVER;
     }
 
     Effect fillPrefetch(Agent receiver, long now) {

@@ -293,6 +293,7 @@ public final class WorkerCore {
         receives.dropPrefetched();
         if (prefetch.backoff.remainingNanos(now) == 0) { // several agents can notice the same cause
             prefetch.backoff.fail(now);
+            agents.wake(Role.RECEIVER); // no event marks the end of the backoff, so it must time that
         }
         return leases.count(Stage.DROPPED) - before;
     }

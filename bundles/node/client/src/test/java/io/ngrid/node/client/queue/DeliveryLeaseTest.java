@@ -160,12 +160,12 @@ class DeliveryLeaseTest {
         }
 
         queue.admin().pause();
-        assertThat(WorkerDelivery.standingOf(delivery)).isEqualTo(Standing.PAUSED);
+        assertThat(WorkerDelivery.of(delivery).standing()).isEqualTo(Standing.PAUSED);
         assertThat(delivery.isHeld()).isTrue();
         grid.client
                 .write(new CatalogAction.DeleteQueue("jobs", "jobs.dlq", true), grid.timeoutNanos)
                 .join();
-        assertThat(WorkerDelivery.standingOf(delivery)).isEqualTo(Standing.REMOVED);
+        assertThat(WorkerDelivery.of(delivery).standing()).isEqualTo(Standing.REMOVED);
     }
 
     @Test

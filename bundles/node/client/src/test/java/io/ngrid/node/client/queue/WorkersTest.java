@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -319,13 +318,13 @@ class WorkersTest {
         queue.offer("1");
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
-        assertThat(delivery.hasBacklog()).isFalse();
+        assertThat(delivery.traits().hasBacklog()).isFalse();
         set(DeliverySettings.UNSET.withStrict(true));
-        assertThat(delivery.hasBacklog()).isFalse();
+        assertThat(delivery.traits().hasBacklog()).isFalse();
         queue.offer("2");
-        assertThat(delivery.hasBacklog()).as("after its acknowledgement").isTrue();
+        assertThat(delivery.traits().hasBacklog()).as("after its acknowledgement").isTrue();
         set(DeliverySettings.UNSET.withStrict(false));
-        assertThat(delivery.hasBacklog()).isTrue();
+        assertThat(delivery.traits().hasBacklog()).isTrue();
     }
 
     @Test
@@ -334,7 +333,7 @@ class WorkersTest {
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
         grid.advanceLogTime(Duration.ofMinutes(1));
-        assertThatThrownBy(Objects.requireNonNull(delivery.startAck(List.of(), true))::await)
+        assertThatThrownBy(delivery.startAck(List.of(), true)::await)
                 .isInstanceOf(StaleDeliveryException.class);
         assertThat(queue).containsExactly("1");
     }

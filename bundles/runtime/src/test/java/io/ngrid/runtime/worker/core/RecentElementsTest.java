@@ -1,15 +1,15 @@
-package io.ngrid.runtime.worker;
+package io.ngrid.runtime.worker.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliveryId;
 import org.junit.jupiter.api.Test;
 
-class UncountedReturnsTest {
+class RecentElementsTest {
     @Test
     void uncountedReturnsAreRememberedForALimitedNumberOfElements() {
-        UncountedReturns returns = new UncountedReturns();
-        for (int sequence = 1; sequence <= UncountedReturns.MAX_ELEMENTS; sequence++) {
+        RecentElements returns = new RecentElements(Retries.MAX_ELEMENTS);
+        for (int sequence = 1; sequence <= Retries.MAX_ELEMENTS; sequence++) {
             assertThat(returns.add(new DeliveryId(1, sequence, 1))).isOne();
         }
         assertThat(returns.add(new DeliveryId(1, 1, 2))).isEqualTo(2);

@@ -1,4 +1,4 @@
-package io.ngrid.runtime.worker;
+package io.ngrid.runtime.worker.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,12 +66,11 @@ class AutoPrefetchTest {
     @Test
     void largeElementsLowerTheLimitUntilManySmallOnesArrive() {
         finish(10_000, 0);
-        auto.added(4, 4 << 20);
-        auto.added(0, 0);
+        add(auto, 4, 4 << 20);
         assertThat(auto.limit()).isEqualTo(16);
-        auto.added(1, 10);
+        add(auto, 1, 10);
         assertThat(auto.limit()).isEqualTo(16);
-        auto.added(500, 5000);
+        add(auto, 500, 5000);
         assertThat(auto.limit()).isEqualTo(1000);
     }
 
@@ -79,9 +78,9 @@ class AutoPrefetchTest {
     @CsvSource({"0", "10"})
     void hungOrSlowedWorkerIsOverdueAtTheThirdCheck(int startedPerCheck) {
         finish(10_000, 0);
-        auto.added(1000, 0);
+        add(auto, 1000, 0);
         for (int check = 1; check <= 3; check++) {
-            auto.added(startedPerCheck, 0);
+            add(auto, startedPerCheck, 0);
             assertThat(overdueAfter(100, 1000)).isEqualTo(check == 3);
         }
         assertThat(auto.limit()).isZero();
@@ -93,7 +92,7 @@ class AutoPrefetchTest {
     void idleOrFlowingBufferKeepsItsLimit(int elements) {
         finish(10_000, 0);
         for (int i = 0; i < 100; i++) {
-            auto.added(elements, 0);
+            add(auto, elements, 0);
             assertThat(overdueAfter(100, elements)).isFalse();
         }
         assertThat(auto.limit()).isEqualTo(1000);
@@ -101,9 +100,15 @@ class AutoPrefetchTest {
 
     @Test
     void neitherAJvmPauseNorEarlyChecksMakeElementsOverdue() {
-        auto.added(10, 0);
+        add(auto, 10, 0);
         assertThat(overdueAfter(100, 10)).isFalse();
         assertThat(overdueAfter(5000, 10)).isFalse();
         assertThat(overdueAfter(1, 10)).isFalse();
+    }
+
+    private static void add(AutoPrefetch auto, int count, long bytes) {
+        for (int i = 0; i < count; i++) {
+            auto.added(bytes / count);
+        }
     }
 }

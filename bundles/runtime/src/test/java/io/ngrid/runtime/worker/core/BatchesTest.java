@@ -1,0 +1,115 @@
+package io.ngrid.runtime.worker.core;
+
+import static io.ngrid.runtime.worker.core.ScriptedWorker.MILLI;
+import static io.ngrid.runtime.worker.core.ScriptedWorker.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.runtime.Growth;
+import io.ngrid.runtime.Standing;
+import io.ngrid.runtime.worker.core.Agent.Role;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A worker for batches of three, which wait for a minute. */
+class BatchesTest {
+    private final ScriptedWorker worker = new ScriptedWorker(ConsumerSettings.DEFAULT, 3, 60 * SECOND);
+
+    private void inspect(String elements, Standing first, Growth growth) {
+        worker.expect(worker.receiver, "inspect " + elements);
+        worker.core.inspected(worker.receiver, first, growth, worker.now);
+    }
+
+    @Test
+    void aFailedReceiveDoesNotEndTheWait() {
+        worker.prefetch(1);
+        inspect("1", Standing.HELD, Growth.POSSIBLE);
+        worker.expect(worker.receiver, "receive 2 for 10");
+        worker.core.receiveFailed(worker.receiver, 0);
+        worker.expect(worker.receiver, "wait 100");
+        worker.expect(worker.handler, "wait");
+        worker.now = 100 * MILLI;
+        worker.prefetch(2, 3);
+        worker.start(worker.handler, "1 2 3");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REMOVED", "EXPIRED"})
+    void theLossOfAnElementDoesNotEndTheWait(Standing standing) {
+        worker.prefetch(1, 2);
+        inspect("1 2", standing, Growth.POSSIBLE);
+        if (standing == Standing.EXPIRED) {
+            worker.expect(worker.receiver, "release 1");
+            worker.confirm(1);
+        }
+        inspect("2", Standing.HELD, Growth.POSSIBLE);
+        worker.prefetch(3, 4);
+        worker.start(worker.handler, "2 3 4");
+    }
+
+    @Test
+    void aBatchThatCannotGrowStarts() {
+        worker.prefetch(1);
+        inspect("1", Standing.HELD, Growth.AFTER_THIS_BATCH);
+        worker.expect(worker.receiver, "wait");
+        worker.start(worker.handler, "1");
+    }
+
+    @Test
+    void aBatchWaitsForOtherDeliveriesOnlyBriefly() {
+        worker.prefetch(1);
+        inspect("1", Standing.HELD, Growth.AFTER_OTHER_DELIVERIES);
+        worker.now = Batches.MAX_STALL_NANOS;
+        worker.prefetch();
+        inspect("1", Standing.HELD, Growth.AFTER_OTHER_DELIVERIES);
+        worker.expect(worker.receiver, "wait");
+        worker.start(worker.handler, "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6})
+    void afterAFailureTheWorkerHoldsOneElementUntilItMeetsAnother(int prefetch) {
+        ScriptedWorker sick = new ScriptedWorker(ConsumerSettings.DEFAULT.withPrefetch(prefetch), 3, 0);
+        sick.prefetch(IntStream.rangeClosed(1, 3 + prefetch).toArray());
+        sick.start(sick.handler, "1 2 3");
+        sick.core.batchFailed(sick.handler, List.of(sick.element(1), sick.element(3)));
+        sick.expect(sick.handler, prefetch == 0 ? "release 1 3" : "release 1 3 4 5 6 7 8 9");
+        sick.confirm(IntStream.rangeClosed(1, 3 + prefetch).toArray());
+        for (int suspect : List.of(1, 3)) {
+            sick.expect(sick.handler, "wait");
+            sick.expect(sick.receiver, "receive 1 for 30000");
+            sick.deliver(sick.receiver, suspect);
+            sick.start(sick.handler, "" + suspect);
+            sick.expect(sick.receiver, "wait");
+            sick.finish(Verdict.SETTLED);
+        }
+        sick.expect(sick.handler, "wait");
+        sick.prefetch(4);
+        sick.expect(sick.receiver, "receive 2 for 0");
+        sick.deliver(sick.receiver, 5, 6);
+        sick.start(sick.handler, "4 5 6");
+    }
+
+    @Test
+    void aLargeReceiveLeavesOneSuspectPerIdleHandler() {
+        Agent second = new Agent(Role.HANDLER);
+        worker.prefetch(1, 2, 3);
+        worker.start(worker.handler, "1 2 3");
+        worker.expect(second, "wait");
+        worker.expect(worker.receiver, "receive 3 for 30000");
+        worker.core.batchFailed(worker.handler, List.of(worker.element(1), worker.element(2), worker.element(3)));
+        worker.expect(worker.handler, "release 1 2 3");
+        worker.expect(worker.handler, "wait");
+        worker.confirm(1, 2, 3);
+
+        worker.deliver(worker.receiver, 1, 2, 3);
+        worker.expect(worker.receiver, "release 3");
+        worker.start(second, "1");
+        worker.start(worker.handler, "2");
+        assertThat(worker.next(worker.receiver)).isEqualTo("wait");
+    }
+}
