@@ -20,8 +20,8 @@ public interface BatchListener<E> extends QueueListener<E> {
      * <p>If this method returns, the worker acknowledges each delivery that it has not settled, together with the parts that it has
      * {@linkplain Delivery#addToAck added} to that delivery. Each acknowledgement succeeds or fails independently.
      *
-     * <p>If it throws or exceeds {@link ConsumerSettings#handlingMax}, the worker discards those parts, and calls it again with each unsettled
-     * element alone. Only the failure of a call with one element counts as an attempt.
+     * <p>If it throws or exceeds {@link ConsumerSettings#handlingMax}, the worker discards those parts, and releases the unsettled elements.
+     * It passes each one that it receives again alone. Only the failure of a call with one element counts as an attempt.
      *
      * @param batch at least one delivery, in the order of delivery; unmodifiable
      * @throws Exception to have the elements processed again

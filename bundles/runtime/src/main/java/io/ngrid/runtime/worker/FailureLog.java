@@ -52,7 +52,7 @@ final class FailureLog {
     /** Without this entry, a listener that fails only for batches would be slow for no visible reason. */
     synchronized void batchFailed(String batch, FailureReason failure, long nowNanos) {
         String format =
-                "queue={} {} listener={}: its listener failed for a batch, and is called with each element alone";
+                "queue={} {} listener={}: its listener failed for a batch; the elements are released, and it is called with each element alone";
         if (limiter.decide(failure, nowNanos) == TraceLimiter.Decision.LOG) {
             LOG.warn(format, queue, batch, listener, failure.trace());
         } else {
