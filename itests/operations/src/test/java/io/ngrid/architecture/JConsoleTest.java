@@ -103,12 +103,16 @@ class JConsoleTest {
                             RuntimeMBeanException.class, IllegalArgumentException.class, IllegalStateException.class)
                     .hasMessageFindingMatch("String|\\b0\\b");
         }
-        // These two effects also stand for audit events, which a call without a change leaves too.
-        assertThat(node.effects())
-                .isSubsetOf(
-                        name.equals("Queue.deleteDamagedElements")
-                                ? Set.of(Effect.CONTENT)
-                                : name.startsWith("Node.") ? Set.of(Effect.CLUSTER) : Set.of());
+        assertThat(node.effects()).as(name).isSubsetOf(auditedEffects(name));
+    }
+
+    /** The effects that stand for audit events, which a call without a change leaves too. */
+    private static Set<Effect> auditedEffects(String operation) {
+        return switch (operation) {
+            case "Queue.deleteDamagedElements" -> Set.of(Effect.CONTENT);
+            case "Cluster.raiseTokens" -> Set.of(Effect.TOKEN_FLOOR);
+            default -> operation.startsWith("Node.") ? Set.of(Effect.CLUSTER) : Set.of();
+        };
     }
 
     @Test

@@ -56,8 +56,10 @@ final class ManagedNode implements AutoCloseable {
         SETTINGS,
         DELETION,
         LOCKS,
-        /** Every restore raises the fencing tokens. To choose their floor is also a change of the locks. */
+        /** Every restore raises the fencing tokens. */
         TOKENS,
+        /** The caller has chosen a floor for the tokens. The effect is its audit event, which a floor that raises nothing leaves too. */
+        TOKEN_FLOOR,
         CONNECTIONS,
         /** A single node refuses most of these changes, so the effect is that the request has reached it and is audited. */
         CLUSTER
@@ -271,11 +273,11 @@ final class ManagedNode implements AutoCloseable {
                                 .filter(event -> event.action().equals("element-delete-damaged"))
                                 .toList(),
                         Effect.LOCKS,
-                        List.of(
-                                locks,
-                                view.events().stream()
-                                        .filter(event -> event.action().equals("lock-floor") && event.succeeded())
-                                        .toList()),
+                        locks,
+                        Effect.TOKEN_FLOOR,
+                        view.events().stream()
+                                .filter(event -> event.action().equals("lock-floor") && event.succeeded())
+                                .toList(),
                         Effect.TOKENS,
                         tokens,
                         Effect.CONNECTIONS,

@@ -9,6 +9,7 @@ import static io.ngrid.architecture.ManagedNode.Effect.FILE;
 import static io.ngrid.architecture.ManagedNode.Effect.LOCKS;
 import static io.ngrid.architecture.ManagedNode.Effect.PAUSE;
 import static io.ngrid.architecture.ManagedNode.Effect.SETTINGS;
+import static io.ngrid.architecture.ManagedNode.Effect.TOKEN_FLOOR;
 
 import java.util.List;
 import java.util.Set;
@@ -218,7 +219,7 @@ final class ManagementOperations {
             row(DELETION, "queue-delete --force q", "Queue.delete true", "POST queue/delete queue=q force=true"),
             row(DELETION, "map-delete --force m", "Map.delete true", "POST map/delete map=m force=true"),
             row(LOCKS, "lock-break --force held", "Cluster.breakLock held 0", "POST lock/break lock=held"),
-            raisingTokens(LOCKS, "lock-floor FLOOR", "Cluster.raiseTokens FLOOR"),
+            raisingTokens(TOKEN_FLOOR, "lock-floor FLOOR", "Cluster.raiseTokens FLOOR"),
             row(
                     CLUSTER,
                     "leader-transfer node-2",

@@ -81,7 +81,7 @@ class RolesTest {
                         .anyMatch(event -> event.channel() == channel(call) && !before.contains(event));
             }
             Set<Effect> observed = new HashSet<>(node.effects());
-            if (allowed && effects.contains(Effect.TOKENS) && !effects.contains(Effect.LOCKS)) {
+            if (allowed && effects.contains(Effect.TOKENS) && !effects.contains(Effect.TOKEN_FLOOR)) {
                 // A restore takes the tokens from the clock, so one right after another need not raise them noticeably.
                 observed.add(Effect.TOKENS);
             }
