@@ -420,7 +420,7 @@ class DeliveryLimitsTest {
 
     /** Runs only as many seeds as it takes. */
     @Test
-    @Tag("slow")
+    @Tag("proof")
     void seedsPassAndReachBothLimits() {
         Set<MessagingCase> missing = EnumSet.copyOf(CASES);
         long first = Plan.LAST_SEED_WITHOUT_DELIVERY_LIMITS + 1;

@@ -379,7 +379,7 @@ class ReplicaReadTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("proof")
     void ordinarySeedsReadFromReplicas() {
         AtomicInteger responses = new AtomicInteger();
         LongStream.rangeClosed(Plan.LAST_SEED_WITHOUT_SIZES + 1, Plan.LAST_SEED_WITHOUT_SIZES + 10)

@@ -22,10 +22,14 @@ import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.Stability;
 import io.ngrid.testing.TestNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -66,8 +70,15 @@ class StoredValuesTest {
         }
     }
 
-    static List<Golden> golden() {
-        return GOLDEN;
+    /** Most records are equal in several releases, and need only one check. */
+    static Collection<Golden> golden() {
+        Map<List<Object>, Golden> distinct = new LinkedHashMap<>();
+        for (Golden each : GOLDEN) {
+            Map<Form, ByteBuffer> forms = new EnumMap<>(Form.class);
+            each.forms().forEach((form, bytes) -> forms.put(form, ByteBuffer.wrap(bytes)));
+            distinct.putIfAbsent(List.of(each.name(), each.state(), each.classes(), forms), each);
+        }
+        return distinct.values();
     }
 
     private static Golden golden(String release, Class<?> type) {

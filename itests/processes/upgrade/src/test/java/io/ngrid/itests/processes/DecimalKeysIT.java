@@ -30,10 +30,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** This build reaches the entries that release 1.12.0 has written on Java 17, which prints some numbers with other digits. */
+@Tag("upgrade")
 class DecimalKeysIT {
     private static final DoubleText KEY = new DoubleText("us", 2e23);
     private static final String ON_17 = "{\"region\":\"us\",\"value\":\"1.9999999999999998E23\"}";

@@ -28,6 +28,13 @@ class Level15IT extends OwnedAndDamagedDataCases {
         super(LEVEL_15);
     }
 
+    /** An override has no tag of the overridden method, so the gate opens the directory of the last release. */
+    @Override
+    @Test
+    void directoryKeepsAllDataWhenLevelIsRaised() throws IOException {
+        super.directoryKeepsAllDataWhenLevelIsRaised();
+    }
+
     /** The gate opens the same directory, and checks the same data after it has raised the level. */
     @Test
     @Tag("upgrade")

@@ -47,6 +47,7 @@ abstract class ReleasedDataCases {
 
     /** If this build has no higher level, it still has to recover from a kill, and from its own checkpoint. */
     @Test
+    @Tag("upgrade")
     void directoryKeepsAllDataWhenLevelIsRaised() throws IOException {
         one.unpack(release, "killed");
         one.set("upgrade.settle=0");
