@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * if all of them recover. The arguments are a directory and the ports.
  */
 public final class FullHeapProgram {
-    private static final Duration LEASE = Duration.ofSeconds(2);
+    static final Duration LEASE = Duration.ofSeconds(2);
     private static final long FULL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static volatile Object @Nullable [] leak;
@@ -76,7 +76,7 @@ public final class FullHeapProgram {
                     nodes.get(i % nodes.size()).queue("events", Codecs.string()).offerAsync("event"));
         }
 
-        fillHeap();
+        fillHeap(() -> {});
 
         step("every call completes");
         calls.forEach(call -> call.handle((result, error) -> true).join());
@@ -110,13 +110,17 @@ public final class FullHeapProgram {
         }
     }
 
-    private static void fillHeap() {
+    /** Keeps the heap full for longer than a lease. The callback runs whenever not even a small object fits, and must not allocate. */
+    static void fillHeap(Runnable whenFull) {
         int size = 64 << 10;
         long start = System.nanoTime();
         while (size > 16 || System.nanoTime() - start < FULL_NANOS) {
             try {
                 leak = new Object[] {leak, new byte[size]};
             } catch (OutOfMemoryError e) {
+                if (size == 16) {
+                    whenFull.run();
+                }
                 start = size > 16 ? System.nanoTime() : start;
                 size = 16;
             }

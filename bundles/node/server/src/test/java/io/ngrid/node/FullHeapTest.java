@@ -26,6 +26,11 @@ class FullHeapTest {
     }
 
     @Test
+    void D5_busyWorkersCompleteEachElementExactlyOnce() throws Exception {
+        run(BusyWorkersProgram.class, "-Xmx64m");
+    }
+
+    @Test
     void S3_aQueueThatIsLargerThanTheHeapLosesNothing() throws Exception {
         run(LargeBatchProgram.class, "-Xmx128m");
     }
