@@ -37,32 +37,34 @@ record ArchitectureRules(String base) {
     /** The modules that each module may depend on, by package name. */
     static final Map<String, List<String>> VISIBLE = new TreeMap<>(Map.ofEntries(
             Map.entry("api", List.of()),
-            Map.entry("spi", List.of("api")),
+            Map.entry("runtime", List.of("api")),
+            Map.entry("spi", List.of("api", "runtime")),
             Map.entry("transport", List.of("api", "spi")),
             Map.entry("election", List.of("api", "spi")),
             Map.entry("replication", List.of("api", "spi")),
             Map.entry("storage", List.of("api", "spi")),
-            Map.entry("node", List.of("api", "spi")),
+            Map.entry("node", List.of("api", "runtime", "spi")),
             Map.entry(
                     "services",
-                    List.of("api", "spi.settings", "spi.callback", "spi.held")), // it embeds copies of those
+                    List.of("api", "runtime", "spi.settings", "spi.callback", "spi.held")), // it embeds copies of those
             Map.entry("json", List.of("api")),
             Map.entry("camel", List.of("api")),
-            Map.entry("outbox", List.of("api")),
-            Map.entry("tracing", List.of("api")),
-            Map.entry("amqp", List.of("api", "spi")),
-            Map.entry("jms", List.of("api", "spi.settings")), // it embeds a copy
-            Map.entry("management", List.of("api", "spi")),
+            Map.entry("outbox", List.of("api", "runtime")),
+            Map.entry("tracing", List.of("api", "runtime")),
+            Map.entry("amqp", List.of("api", "runtime", "spi")),
+            Map.entry("jms", List.of("api", "runtime", "spi.settings")), // it embeds a copy
+            Map.entry("management", List.of("api", "runtime", "spi")),
             Map.entry("shell", List.of("api", "spi")),
-            Map.entry("metrics", List.of("api", "spi")),
+            Map.entry("metrics", List.of("api", "runtime", "spi")),
             Map.entry("console", List.of("api", "spi")),
-            Map.entry("testing", List.of("api", "spi", "node", "election", "replication", "storage", "amqp")),
+            Map.entry(
+                    "testing", List.of("api", "runtime", "spi", "node", "election", "replication", "storage", "amqp")),
             Map.entry("jmx", List.of("api", "spi", "management", "metrics")),
             Map.entry(
                     "spring",
                     List.of(
-                            "api", "spi", "node", "json", "jmx", "metrics", "console", "camel", "outbox", "testing",
-                            "tracing")),
+                            "api", "runtime", "spi", "node", "json", "jmx", "metrics", "console", "camel", "outbox",
+                            "testing", "tracing")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 
@@ -199,9 +201,10 @@ record ArchitectureRules(String base) {
                 .haveNameMatching(Pattern.quote(base + ".spi.held.EntryState") + "(\\$.*)?")
                 .should(bePure(Set.of()))
                 .andShould()
-                .onlyDependOnClassesThat(resideInAnyPackage("java..", "org.jspecify..", within("api"))
-                        .or(DescribedPredicate.describe(
-                                "belong to it", type -> type.getName().contains(".spi.held.EntryState"))));
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage("java..", "org.jspecify..", within("api"), base + ".runtime")
+                                .or(DescribedPredicate.describe(
+                                        "belong to it", type -> type.getName().contains(".spi.held.EntryState"))));
     }
 
     /**

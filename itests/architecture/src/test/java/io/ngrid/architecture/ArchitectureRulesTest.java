@@ -46,6 +46,14 @@ class ArchitectureRulesTest {
                 .allSatisfy(violation -> assertThat(violation).contains(PLANTED_BASE + "." + module));
     }
 
+    /** Most examples are separate projects, whose classes the other rules do not see. */
+    @Test
+    void noExampleUsesTheRuntime() {
+        assertThat(Manual.files("bundles/examples/.*\\.(java|xml|bnd|bndrun)"))
+                .isNotEmpty()
+                .noneMatch(file -> Manual.read(file).matches("(?s).*ngrid[.-]runtime.*"));
+    }
+
     @ParameterizedTest
     @MethodSource("cores")
     void coreDependsOnlyOnApiAndSpi(String core) {

@@ -89,13 +89,20 @@ class SetVersionTest {
         run("91.2.0 api", 0);
 
         for (String module : List.of(
-                "api", "services", "messaging/jms", "messaging/jakarta-jms", "libraries/camel", "libraries/outbox")) {
+                "api",
+                "runtime",
+                "services",
+                "messaging/jms",
+                "messaging/jakarta-jms",
+                "libraries/camel",
+                "libraries/outbox")) {
             assertThat(copy.resolve("bundles/" + module + "/pom.xml")).content().contains("\n  <version>91.2.0<");
         }
         assertThat(copy.resolve("pom.xml"))
                 .content()
                 .contains(
                         "api.version>91.2.0<",
+                        "runtime.version>91.2.0<",
                         "services.version>91.2.0<",
                         "jms.version>91.2.0<",
                         "camel.version>91.2.0<",
@@ -110,6 +117,19 @@ class SetVersionTest {
                 .contains("Export-Package: io.ngrid.api;version=91.2.0, " + previous + "\n");
         assertThat(packageInfo("api")).content().contains("@Version(\"91.2.0\")");
         assertThat(packageInfo("operations/management")).content().doesNotContain("91.2.0");
+    }
+
+    @Test
+    void raisesTheImportersOfTheRuntimeButNotTheApi() throws Exception {
+        run("91.2.0 runtime", 0);
+
+        assertThat(Manual.matches(
+                        Pattern.compile("<ngrid\\.(\\w+)\\.version>91\\.2\\.0<"),
+                        Files.readString(copy.resolve("pom.xml"))))
+                .map(match -> match.group(1))
+                .containsExactlyInAnyOrder("runtime", "services", "jms", "outbox");
+        assertThat(copy.resolve("bundles/runtime/pom.xml")).content().contains("\n  <version>91.2.0<");
+        assertThat(copy.resolve("bundles/api/pom.xml")).content().doesNotContain("\n  <version>91.2.0<");
     }
 
     @Test

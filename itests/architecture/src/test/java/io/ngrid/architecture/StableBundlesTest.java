@@ -53,18 +53,22 @@ class StableBundlesTest {
         }
     }
 
+    /** A bundle imports the current versions of the API and the runtime, so it would not resolve with the previous ones after a downgrade. */
     @Test
-    void theOthersHaveTheNumberOfThisReleaseExactlyIfTheyOrTheApiHaveChanged() throws Exception {
+    void theOthersHaveTheNumberOfThisReleaseExactlyIfTheyOrTheirImportsHaveChanged() throws Exception {
         List<Bundle> bundles = others();
         String release = value(BUNDLES.resolve("../pom.xml"), "(?m)^  <version>");
         boolean apiHasChanged = hasChanged(bundles.get(0));
+        boolean runtimeHasChanged = hasChanged(bundles.get(1));
 
         for (Bundle bundle : bundles) {
-            if (apiHasChanged || hasChanged(bundle)) {
+            boolean followsRuntime = runtimeHasChanged
+                    && ArchitectureRules.VISIBLE.get(bundle.name()).contains("runtime");
+            if (apiHasChanged || followsRuntime || hasChanged(bundle)) {
                 assertThat(bundle.version())
                         .as(
                                 "%s needs a new version; run .ci/set-version NEXT_RELEASE %s",
-                                bundle, apiHasChanged ? "stable" : bundle.name())
+                                bundle, apiHasChanged ? "stable" : followsRuntime ? "runtime" : bundle.name())
                         .isEqualTo(release)
                         .isNotEqualTo(released(bundle).version());
             } else {
@@ -94,10 +98,11 @@ class StableBundlesTest {
                 built("libraries/opentelemetry", "libraries/opentelemetry", "libraries/opentelemetry/bnd.bnd"));
     }
 
-    /** The API is first. The bundle {@code jms} is derived from {@code jakarta-jms}, so only its instructions are added. */
+    /** The API is first, and the runtime second. The bundle {@code jms} is derived from {@code jakarta-jms}, so only its instructions are added. */
     private List<Bundle> others() throws Exception {
         return List.of(
                 built("api", "api", "api/bnd.bnd"),
+                built("runtime", "runtime", "runtime/bnd.bnd"),
                 built("services", "services", "services/bnd.bnd"),
                 built("libraries/camel", "libraries/camel", "libraries/camel/bnd.bnd"),
                 built("libraries/outbox", "libraries/outbox", "libraries/outbox/bnd.bnd"),

@@ -197,6 +197,7 @@ class SuitesTest {
                         entry("bundles/nqueue-storage/src/main/*.java", "faults"),
                         entry("bundles/replication/src/main/*.java", "faults"),
                         entry("bundles/messaging/*/src/main/*.java", "jms"),
+                        entry("bundles/runtime/src/main/*.java", "hosts"),
                         entry("bundles/services/src/main/*.java", "hosts"),
                         entry("karaf-assembly/pom.xml", "hosts"),
                         entry("bundles/node/command/src/main/*.java", "upgrade"),

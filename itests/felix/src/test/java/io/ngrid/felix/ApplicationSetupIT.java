@@ -162,6 +162,7 @@ class ApplicationSetupIT {
                 "json",
                 "services",
                 "spi",
+                "runtime",
                 "api");
         for (String name : names) {
             await().atMost(Container.TIMEOUT).ignoreExceptions().until(() ->

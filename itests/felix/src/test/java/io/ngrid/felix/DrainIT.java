@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.wiring.FrameworkWiring;
 
 /** Busy workers finish and are acknowledged before their node closes, whatever stops first. */
 @Tag("hosts")
@@ -100,9 +101,21 @@ class DrainIT {
 
     @Test
     void whenABundleIsUpdatedAndRefreshed() throws Throwable {
-        for (String name : List.of("io.ngrid.api", "io.ngrid.spi", "io.ngrid.node", "io.ngrid.services")) {
+        for (String name :
+                List.of("io.ngrid.api", "io.ngrid.runtime", "io.ngrid.spi", "io.ngrid.node", "io.ngrid.services")) {
             assertDrains(name, () -> container.update(container.bundle(name)));
         }
+    }
+
+    @Test
+    void anUpdateOfTheRuntimeRefreshesNeitherTheApiNorTheApplication() {
+        Bundle runtime = container.bundle("io.ngrid.runtime");
+        FrameworkWiring wiring = runtime.getBundleContext().getBundle(0).adapt(FrameworkWiring.class);
+
+        assertThat(wiring.getDependencyClosure(List.of(runtime)))
+                .map(Bundle::getSymbolicName)
+                .contains("io.ngrid.node", "io.ngrid.services")
+                .doesNotContain("io.ngrid.api", "io.ngrid.json", WorkerBundle.NAME);
     }
 
     @Test

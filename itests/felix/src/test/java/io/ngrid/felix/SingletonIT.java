@@ -96,7 +96,8 @@ class SingletonIT {
                 bundle.start();
             });
         }
-        for (String name : List.of("io.ngrid.api", "io.ngrid.spi", "io.ngrid.node", "io.ngrid.services")) {
+        for (String name :
+                List.of("io.ngrid.api", "io.ngrid.runtime", "io.ngrid.spi", "io.ngrid.node", "io.ngrid.services")) {
             assertMoves("update " + name, "a", "a", () -> container.update(container.bundle(name)));
         }
         assertMoves("configuration", "a", "a", () -> configureAlone(container, "61s"));

@@ -14,10 +14,9 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.runtime.BundleAware;
-import io.ngrid.runtime.SettingsDeclaration;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -74,10 +73,19 @@ final class EditFixture {
     }
 
     private void declare(QueueSettings settings, String... keys) {
-        SettingsDeclaration declaration = ((BundleAware) node).declare(settings, List.of(keys), "file", "a file");
-        await().atMost(LONG)
-                .until(() -> node.queueSettings(settings.name()).orElseThrow().capacity() == settings.capacity());
-        declaration.close();
+        // This class also runs with the jars of release 1.12.0, which has the interface in another package.
+        String internals = Release.running() == Release.LEVEL_15 ? "io.ngrid.api.consumer" : "io.ngrid.runtime";
+        try {
+            Method declare = Class.forName(internals + ".BundleAware")
+                    .getMethod("declare", Object.class, List.class, String.class, String.class);
+            Object declaration = declare.invoke(node, settings, List.of(keys), "file", "a file");
+            await().atMost(LONG)
+                    .until(() ->
+                            node.queueSettings(settings.name()).orElseThrow().capacity() == settings.capacity());
+            declare.getReturnType().getMethod("close").invoke(declaration);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot declare " + settings.name(), e);
+        }
     }
 
     /** The edited capacity is below the queue's size. */

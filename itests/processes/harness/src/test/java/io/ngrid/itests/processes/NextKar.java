@@ -20,7 +20,7 @@ import java.util.zip.ZipOutputStream;
 final class NextKar {
     private static final String NONE = "";
     private static final String JMS = "jms|jakarta-jms";
-    private static final String STABLE = "api|services|camel|outbox|" + JMS;
+    private static final String STABLE = "api|runtime|services|camel|outbox|" + JMS;
     private static final String NEW_RULES = "futureRead = viewer\nfutureChange = manager\n";
 
     private final Kar current;

@@ -363,7 +363,7 @@ class DistributionIT {
                 .collect(Collectors.groupingBy(result -> result.group(1), Collectors.counting()));
         assertThat(copies.keySet().stream().map(name -> name.split("\\.", -1)[2]))
                 .contains(
-                        "api spi transport election replication storage node services json management shell metrics console amqp jms"
+                        "api runtime spi transport election replication storage node services json management shell metrics console amqp jms"
                                 .split(" "));
         return copies.entrySet().stream()
                 .filter(entry ->
