@@ -185,7 +185,7 @@ final class LazyCreation {
                 return;
             }
             Action proposal = read.isUnknownName()
-                    ? SupportedSettings.of(client, requested)
+                    ? requested
                     : Opening.of(requested, read.answer() instanceof Answer.Queue queue ? queue.settings() : null);
             if (last != null && proposal.equals(last.proposal())) {
                 onResult(last.response(), null);
