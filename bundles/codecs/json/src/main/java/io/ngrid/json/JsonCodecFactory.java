@@ -15,6 +15,6 @@ public final class JsonCodecFactory implements CodecFactory {
     public Codec<?> create(List<Class<?>> classes) {
         return classes.isEmpty()
                 ? JsonCodec.create(Object.class, List.of())
-                : JsonCodec.create(classes.get(0), classes.subList(1, classes.size()));
+                : JsonCodec.create(classes.getFirst(), classes.subList(1, classes.size()));
     }
 }

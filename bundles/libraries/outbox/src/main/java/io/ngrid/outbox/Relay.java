@@ -59,16 +59,15 @@ final class Relay {
 
     /** Sends a batch of the rows that have no lane and are not refused. */
     Next sendOrdinary() throws SQLException {
-        Handover.Result result = handover.send(Selection.readyExcept(lanes.keySet()));
-        if (result instanceof Handover.Refused refused) {
-            isolate(refused);
-            return Next.AT_ONCE;
-        } else if (result instanceof Handover.Sent sent && sent.rows().isEmpty()) {
-            return Next.WHEN_NEEDED;
-        }
-        return result instanceof Handover.Sent sent && sent.rows().size() == Selection.MAX_ROWS
-                ? Next.AT_ONCE
-                : Next.SOON;
+        return switch (handover.send(Selection.readyExcept(lanes.keySet()))) {
+            case Handover.Refused refused -> {
+                isolate(refused);
+                yield Next.AT_ONCE;
+            }
+            case Handover.Sent(List<Row> rows) when rows.isEmpty() -> Next.WHEN_NEEDED;
+            case Handover.Sent(List<Row> rows) when rows.size() == Selection.MAX_ROWS -> Next.AT_ONCE;
+            case Handover.Sent _, Handover.Conflict _ -> Next.SOON;
+        };
     }
 
     /** The time until {@link #sendDelayed} has work; {@link Long#MAX_VALUE} if none is known. */
@@ -112,34 +111,40 @@ final class Relay {
     }
 
     private boolean send(Lane lane) throws SQLException {
-        Handover.Result result = handover.send(lane.selection());
-        if (result instanceof Handover.Refused refused) {
-            isolate(refused);
-        } else if (result instanceof Handover.Sent sent && lane.sent(sent.rows().size(), System.nanoTime())) {
-            lanes.remove(lane.destination());
-            return true;
+        switch (handover.send(lane.selection())) {
+            case Handover.Refused refused -> isolate(refused);
+            case Handover.Sent(List<Row> rows) -> {
+                if (lane.sent(rows.size(), System.nanoTime())) {
+                    lanes.remove(lane.destination());
+                    return true;
+                }
+            }
+            case Handover.Conflict _ -> {} // the lane is still due
         }
         return false;
     }
 
     private boolean retry() throws SQLException {
         long now = System.currentTimeMillis();
-        Handover.Result result = handover.send(Selection.dueRetry(retriedId, now, now + 2 * MAX_RETRY_MILLIS));
-        if (result instanceof Handover.Refused refused) {
-            retriedId = refused.suspects().getFirst().id();
-            if (!markRefused(refused.suspects().getFirst(), reasonOf(refused))) {
-                retriesMayBeDue = false; // each locked row delays the others by a second
-                retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
+        return switch (handover.send(Selection.dueRetry(retriedId, now, now + 2 * MAX_RETRY_MILLIS))) {
+            case Handover.Refused refused -> {
+                retriedId = refused.suspects().getFirst().id();
+                if (!markRefused(refused.suspects().getFirst(), reasonOf(refused))) {
+                    retriesMayBeDue = false; // each locked row delays the others by a second
+                    retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
+                }
+                yield false;
             }
-        } else if (result instanceof Handover.Sent sent) {
-            retriesMayBeDue = !sent.rows().isEmpty();
-            retriedId = retriesMayBeDue ? sent.rows().getFirst().id() : Long.MIN_VALUE;
-            for (Row row : sent.rows()) {
-                LOG.info("{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id());
+            case Handover.Sent(List<Row> rows) -> {
+                retriesMayBeDue = !rows.isEmpty();
+                retriedId = retriesMayBeDue ? rows.getFirst().id() : Long.MIN_VALUE;
+                for (Row row : rows) {
+                    LOG.info("{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id());
+                }
+                yield retriesMayBeDue;
             }
-            return retriesMayBeDue;
-        }
-        return false;
+            case Handover.Conflict _ -> false;
+        };
     }
 
     private void isolate(Handover.Refused refused) throws SQLException {

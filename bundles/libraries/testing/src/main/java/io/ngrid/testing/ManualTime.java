@@ -97,22 +97,45 @@ final class ManualTime implements ReplicationFactory, InstantSource {
 
         @Override
         public List<ReplicationEffect> handle(ReplicationEvent event, long realNanos) {
-            if (event instanceof ReplicationEvent.Lead lead) {
-                leads = true;
-                // A restart takes no time. It counts as planned, so that no delay or TTL is postponed [Q8].
-                EpochStart start = lead.start();
-                EpochStart planned = start == null ? null : new EpochStart(start.timeline(), 0, true);
-                return core.handle(new ReplicationEvent.Lead(lead.epoch(), nanos(), planned), nanos());
-            } else if (event instanceof ReplicationEvent.Proposed proposed) {
-                return core.handle(event, propose(proposed.proposals().size()));
-            } else if (event instanceof ReplicationEvent.Follow) {
-                leads = false;
-            } else if (event instanceof ReplicationEvent.DeadlineSet set) {
-                deadline = set.logTime();
-            } else if (event instanceof ReplicationEvent.Tick && isOverdue()) {
-                lastTickNanos = realNanos;
-                ReplicationEvent.Proposal tick = new ReplicationEvent.Proposal(EntryKind.TICK, new byte[0]);
-                return core.handle(new ReplicationEvent.Proposed(List.of(tick)), nanos());
+            switch (event) {
+                case ReplicationEvent.Lead lead -> {
+                    leads = true;
+                    // A restart takes no time. It counts as planned, so that no delay or TTL is postponed [Q8].
+                    EpochStart start = lead.start();
+                    EpochStart planned = start == null ? null : new EpochStart(start.timeline(), 0, true);
+                    return core.handle(new ReplicationEvent.Lead(lead.epoch(), nanos(), planned), nanos());
+                }
+                case ReplicationEvent.Proposed(var proposals) -> {
+                    return core.handle(event, propose(proposals.size()));
+                }
+                case ReplicationEvent.Follow _ -> leads = false;
+                case ReplicationEvent.DeadlineSet(long logTime) -> deadline = logTime;
+                case ReplicationEvent.Tick _
+                when isOverdue() -> {
+                    lastTickNanos = realNanos;
+                    ReplicationEvent.Proposal tick = new ReplicationEvent.Proposal(EntryKind.TICK, new byte[0]);
+                    return core.handle(new ReplicationEvent.Proposed(List.of(tick)), nanos());
+                }
+                case ReplicationEvent.Tick _,
+                        ReplicationEvent.Connected _,
+                        ReplicationEvent.Disconnected _,
+                        ReplicationEvent.Requested _,
+                        ReplicationEvent.Acked _,
+                        ReplicationEvent.LeaderCommit _,
+                        ReplicationEvent.DiskReported _,
+                        ReplicationEvent.SnapshotRequested _,
+                        ReplicationEvent.BusiestNodeChanged _,
+                        ReplicationEvent.CommitAwaited _,
+                        ReplicationEvent.FetchNeeded _,
+                        ReplicationEvent.FetchReceived _,
+                        ReplicationEvent.EntriesFetched _,
+                        ReplicationEvent.WritesRefused _,
+                        ReplicationEvent.PrepareTransfer _,
+                        ReplicationEvent.Flushed _,
+                        ReplicationEvent.Echoed _,
+                        ReplicationEvent.ReadRequested _,
+                        ReplicationEvent.SnapshotPinned _,
+                        ReplicationEvent.SnapshotProgressed _ -> {}
             }
             return core.handle(event, nanos());
         }

@@ -94,7 +94,7 @@ public final class Launcher {
         classPath.addAll(jars.kryo());
         node.setting("data.directory").ifPresent(directory -> System.setProperty("ngrid.data", directory));
         List<String> arguments = new ArrayList<>(given);
-        arguments.add(0, "io.ngrid.node.backup." + tool);
+        arguments.addFirst("io.ngrid.node.backup." + tool);
         invoke(classPath, "io.ngrid.node.backup.ToolLauncher", arguments);
     }
 

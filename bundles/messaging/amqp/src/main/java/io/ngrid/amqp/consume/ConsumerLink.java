@@ -59,7 +59,7 @@ public final class ConsumerLink implements LinkHandler {
         }
         // A client that reports an error may have failed while it was processing its messages.
         return ending.close(link.getRemoteCondition() == null ? end : End.LOST)
-                .thenComposeAsync(ignored -> release(ending.released(), end), client.loop());
+                .thenComposeAsync(_ -> release(ending.released(), end), client.loop());
     }
 
     /** An open transaction can still acknowledge messages, so their subscription must not be deleted before it ends. */
@@ -67,9 +67,9 @@ public final class ConsumerLink implements LinkHandler {
         Source source = link.getSource();
         boolean remains = end != End.CLOSED && source != null && source.getExpiryPolicy() == TerminusExpiryPolicy.NEVER;
         if (leasesEnded.isDone() || remains) {
-            return destinations.release(link, end).thenApply(ignored -> true);
+            return destinations.release(link, end).thenApply(_ -> true);
         }
-        var _ = leasesEnded.thenComposeAsync(ignored -> destinations.release(link, end), client.loop());
+        var _ = leasesEnded.thenComposeAsync(_ -> destinations.release(link, end), client.loop());
         return CompletableFuture.completedFuture(true);
     }
 

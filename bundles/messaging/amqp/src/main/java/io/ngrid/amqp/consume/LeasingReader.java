@@ -245,7 +245,7 @@ final class LeasingReader implements QueueReader {
                         && batch.items().stream().noneMatch(item -> item.fate() == ReadResult.Fate.DISCARD))) {
             return CompletableFuture.completedFuture(batch);
         }
-        return feed.verify().thenApply(ignored -> batch).exceptionallyCompose(failure -> {
+        return feed.verify().thenApply(_ -> batch).exceptionallyCompose(failure -> {
             List<Delivery<byte[]>> all = batch.items().stream()
                     .map(item -> Objects.requireNonNull(item.delivery()))
                     .toList();
@@ -256,7 +256,7 @@ final class LeasingReader implements QueueReader {
     /** Returns elements that cannot be delivered, and then fails with the cause. */
     private <T> CompletableFuture<T> release(List<Delivery<byte[]>> all, Throwable failure) {
         return grid.call(all.size(), node -> feed.queue(node).releaseAllAsync(all))
-                .handle((stale, ignored) -> {
+                .handle((stale, _) -> {
                     throw new CompletionException(Grid.cause(failure));
                 });
     }

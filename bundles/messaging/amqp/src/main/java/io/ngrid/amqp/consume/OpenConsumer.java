@@ -95,7 +95,7 @@ final class OpenConsumer {
         link.getSource().setDefaultOutcome(defaultOutcome);
         link.setSenderSettleMode(link.getRemoteSenderSettleMode());
         link.setReceiverSettleMode(link.getRemoteReceiverSettleMode());
-        link.creditStateUpdateHandler(client.guarded(link, ignored -> onFlow()));
+        link.creditStateUpdateHandler(client.guarded(link, _ -> onFlow()));
         link.deliveryStateUpdatedHandler(client.guarded(link, this::onDisposition));
         if (client.dialect() == Dialect.NGRID_JMS && competes(link, feed)) {
             Map<Symbol, Object> properties = new HashMap<>(Objects.requireNonNullElse(link.getProperties(), Map.of()));
@@ -274,7 +274,7 @@ final class OpenConsumer {
         transactions.buffers().closed(link);
         CompletableFuture<?> returned = outcomes.close(end, dispatcher.reportsTaking());
         return CompletableFuture.allOf(dispatcher.close(), returned)
-                .thenComposeAsync(ignored -> settler.all(), client.loop());
+                .thenComposeAsync(_ -> settler.all(), client.loop());
     }
 
     /** After the close, returns a future that completes when no transaction holds a message either. */

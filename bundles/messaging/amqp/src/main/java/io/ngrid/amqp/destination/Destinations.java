@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -62,7 +63,7 @@ public final class Destinations {
     private final Feeds feeds;
     private final AcquiredResources connection;
     private final Map<Link<?>, Attach> attaches = new HashMap<>();
-    private final Map<Address, Cached> targets = new LinkedHashMap<>();
+    private final SequencedMap<Address, Cached> targets = new LinkedHashMap<>();
     private @Nullable Future<?> watch;
     private boolean closed;
 
@@ -186,7 +187,7 @@ public final class Destinations {
             targets.put(parsed, cached);
         }
         if (targets.size() > MAX_CACHED_TARGETS) {
-            targets.remove(targets.keySet().iterator().next());
+            targets.pollFirstEntry();
         }
         return cached.target();
     }

@@ -19,12 +19,9 @@ import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.gateway.Mark;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -69,7 +66,7 @@ final class ProducerLink implements LinkHandler {
     private final ServerTime serverTime;
 
     /** The messages that are not answered yet, except those of transactions. */
-    private final Map<Send, SendPipeline> uncommitted = new LinkedHashMap<>();
+    private final SequencedMap<Send, SendPipeline> uncommitted = new LinkedHashMap<>();
 
     private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
 
@@ -345,7 +342,7 @@ final class ProducerLink implements LinkHandler {
     /** Whether the oldest uncommitted message waits. */
     private boolean isBlocked() {
         return !uncommitted.isEmpty()
-                && !uncommitted.values().iterator().next().blocked().isEmpty();
+                && !uncommitted.sequencedValues().getFirst().blocked().isEmpty();
     }
 
     private void starved() {
@@ -388,18 +385,16 @@ final class ProducerLink implements LinkHandler {
             drained.complete(null);
         } else {
             Future<?> timeout = client.loop().schedule(CLOSE_WAIT, this::giveUp);
-            var _ = drained.whenComplete((ignored, failure) -> timeout.cancel(false));
+            var _ = drained.whenComplete((_, failure) -> timeout.cancel(false));
         }
         // The link may own a temporary destination, to which its messages go.
-        return drained.handle((ignored, failure) -> destinations.release(link, end))
+        return drained.handle((_, failure) -> destinations.release(link, end))
                 .thenCompose(released -> CompletableFuture.allOf(drained, released));
     }
 
     /** Drops the newest message first. A step may be reading the same messages on another thread, and must not store any after a gap. */
     private void drop(Predicate<Send> selected) {
-        List<Send> newestFirst = new ArrayList<>(uncommitted.keySet());
-        Collections.reverse(newestFirst);
-        newestFirst.stream().filter(selected).forEach(send -> send.dropped = true);
+        uncommitted.sequencedKeySet().reversed().stream().filter(selected).forEach(send -> send.dropped = true);
         uncommitted.values().forEach(SendPipeline::onDropped);
     }
 

@@ -183,7 +183,7 @@ final class SendPipeline {
             return batch.getFirst()
                     .target
                     .thenCompose(Target::verify)
-                    .handle((ignored, failure) -> failure != null && Grid.cause(failure) instanceof Refusal refusal
+                    .handle((_, failure) -> failure != null && Grid.cause(failure) instanceof Refusal refusal
                             ? new Step.Refused(refusal)
                             : outcome);
         }
@@ -192,21 +192,25 @@ final class SendPipeline {
 
     private void attempted(Step.Outcome outcome, List<Send> batch) {
         inFlight = 0;
-        if (outcome instanceof Step.Committed || (outcome instanceof Step.Repeated && batch.size() == 1)) {
-            committed(batch);
-            return;
-        } else if (outcome instanceof Step.Unknown unknown) {
-            client.abort(unknown.reason());
-            sends.forEach(send -> send.dropped = true); // a later message must not follow a gap
-        } else if (outcome instanceof Step.Blocked obstacle) {
-            blocked(obstacle, batch);
-            return;
-        } else if (batch.size() > 1) {
-            batchLimit = batch.size() / 2;
-        } else if (outcome instanceof Step.Refused refused) {
-            finish(batch, refused.reason());
+        switch (outcome) {
+            case Step.Committed _ -> committed(batch);
+            case Step.Blocked obstacle -> blocked(obstacle, batch);
+            case Step.Repeated _, Step.Refused _
+            when batch.size() > 1 -> {
+                batchLimit = batch.size() / 2;
+                next(null);
+            }
+            case Step.Repeated _ -> committed(batch);
+            case Step.Refused(Refusal reason) -> {
+                finish(batch, reason);
+                next(null);
+            }
+            case Step.Unknown(Refusal reason) -> {
+                client.abort(reason);
+                sends.forEach(send -> send.dropped = true); // a later message must not follow a gap
+                next(null);
+            }
         }
-        next(null);
     }
 
     private void committed(List<Send> batch) {

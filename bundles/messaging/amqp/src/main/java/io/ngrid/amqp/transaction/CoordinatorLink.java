@@ -126,7 +126,7 @@ final class CoordinatorLink implements LinkHandler {
         ServerTime serverTime = ServerTime.of(link.getSession(), client.loop());
         serverTime.requested();
         CompletableFuture<@Nullable Refusal> outcome = discharge.getFail()
-                ? transaction.rollBack(Work.Cause.FAILURE).thenApply(ignored -> null)
+                ? transaction.rollBack(Work.Cause.FAILURE).thenApply(_ -> null)
                 : transaction.commit();
         var _ = outcome.thenAcceptAsync(
                 refusal -> {

@@ -60,7 +60,7 @@ public final class QpidBuffers {
     /** Notes a change of a consumer's credit. */
     public void flowed(Sender link) {
         if (enabled) {
-            Buffer buffer = buffers.computeIfAbsent(link, ignored -> new Buffer());
+            Buffer buffer = buffers.computeIfAbsent(link, _ -> new Buffer());
             buffer.size = buffer.size == 0 ? link.getCredit() : buffer.size;
             if (buffer.awaitsFlow && link.getCredit() > buffer.size) {
                 reset("has received a message that it had released");

@@ -28,8 +28,11 @@ public final class Step {
     /** The limit of {@link NGridNode#atomically}. */
     public static final int MAX_BYTES = 8 << 20;
 
+    /** The result of one attempt, which callers see only if it is final. */
+    sealed interface Attempt {}
+
     /** The outcome of a step. */
-    public sealed interface Outcome {}
+    public sealed interface Outcome extends Attempt {}
 
     /** All parts are committed. */
     public record Committed() implements Outcome {}
@@ -69,7 +72,7 @@ public final class Step {
     }
 
     /** Nothing was executed, and this node's replica may lack a change of a codec [Q47]. */
-    private record Outdated() implements Outcome {}
+    private record Outdated() implements Attempt {}
 
     private Step() {}
 
@@ -88,22 +91,23 @@ public final class Step {
     public static CompletableFuture<Outcome> run(
             Grid grid, GatewayNode.@Nullable Turn turn, Predicate<GatewayNode> isQuick, Source source) {
         return grid.send(isQuick, node -> run(node, turn, source, false))
-                .thenCompose(outcome -> repeatIfOutdated(grid, turn, source, outcome))
+                .thenCompose(attempt -> repeatIfOutdated(grid, turn, source, attempt))
                 .exceptionally(failure -> failed(Grid.cause(failure)));
     }
 
     private static CompletableFuture<Outcome> repeatIfOutdated(
-            Grid grid, GatewayNode.@Nullable Turn turn, Source source, Outcome outcome) {
-        if (!(outcome instanceof Outdated)) {
-            return CompletableFuture.completedFuture(outcome);
-        }
-        return grid.catchUp()
-                .thenCompose(caughtUp -> grid.send(node -> false, node -> run(node, turn, source, true)))
-                .thenCompose(next -> repeatIfOutdated(grid, turn, source, next));
+            Grid grid, GatewayNode.@Nullable Turn turn, Source source, Attempt attempt) {
+        return switch (attempt) {
+            case Outcome outcome -> CompletableFuture.completedFuture(outcome);
+            case Outdated _ ->
+                grid.catchUp()
+                        .thenCompose(_ -> grid.send(_ -> false, node -> run(node, turn, source, true)))
+                        .thenCompose(next -> repeatIfOutdated(grid, turn, source, next));
+        };
     }
 
     /** @param isCurrent whether the replica has just caught up, so that a message may be refused for its destination's codec */
-    private static CompletableFuture<Outcome> run(
+    private static CompletableFuture<Attempt> run(
             GatewayNode node, GatewayNode.@Nullable Turn turn, Source source, boolean isCurrent) {
         Map<String, String> codecs = new LinkedHashMap<>();
         Content content;
@@ -119,24 +123,22 @@ public final class Step {
             return CompletableFuture.completedFuture(new Committed());
         }
         return node.step(content.parts(), codecs, content.marks(), turn)
-                .thenApply(Step::outcome)
+                .thenApply(Step::attempt)
                 .exceptionallyCompose(failure -> Grid.cause(failure) instanceof NotExecutedException outage
                                 && !node.canServe()
                         ? CompletableFuture.completedFuture(new Blocked(String.valueOf(outage.getMessage()), null))
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private static Outcome outcome(StepResult result) {
-        if (result instanceof StepResult.Repeated) {
-            return new Repeated();
-        }
-        if (result instanceof StepResult.OtherCodec) {
-            return new Outdated();
-        }
-        if (result instanceof StepResult.NeverFits never) {
-            return new Refused(new Refusal(AmqpError.RESOURCE_LIMIT_EXCEEDED, never.reason()));
-        }
-        return result instanceof StepResult.Full full ? new Blocked(full.reason(), full) : new Committed();
+    private static Attempt attempt(StepResult result) {
+        return switch (result) {
+            case StepResult.Committed _ -> new Committed();
+            case StepResult.Repeated _ -> new Repeated();
+            case StepResult.OtherCodec _ -> new Outdated();
+            case StepResult.Full full -> new Blocked(full.reason(), full);
+            case StepResult.NeverFits never ->
+                new Refused(new Refusal(AmqpError.RESOURCE_LIMIT_EXCEEDED, never.reason()));
+        };
     }
 
     /** Explains that a transaction cannot acknowledge one of its messages. */

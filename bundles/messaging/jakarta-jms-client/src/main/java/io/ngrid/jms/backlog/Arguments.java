@@ -30,7 +30,7 @@ record Arguments(@Nullable Path client, boolean resume, String broker, String no
         if (rest.size() < 3) {
             throw new IllegalArgumentException("Name the old broker, NGrid's nodes and at least one queue.");
         }
-        String broker = rest.get(0);
+        String broker = rest.getFirst();
         // A failover address would repeat messages within a batch.
         if (broker.startsWith("-")) {
             throw new IllegalArgumentException("'" + broker + "' is not an option.");

@@ -232,7 +232,7 @@ final class ConsumerBuffer {
 
     void awaitHandover() {
         var _ = connection.await(Limit.after(MAX_HANDOVER), result -> {
-            var ignored = handover.thenRun(result::onSuccess);
+            var _ = handover.thenRun(result::onSuccess);
         });
     }
 

@@ -178,7 +178,7 @@ public final class ServerSessionConsumer implements ConnectionConsumer, MessageL
         if (!isObsolete.getAsBoolean()) {
             Limit obsolete = Limit.after(interrupted -> isObsolete.getAsBoolean(), Duration.ZERO, "it is obsolete");
             var _ = new Lifetime().await(limit.or(obsolete), result -> {
-                var ignored = event.thenRun(result::onSuccess);
+                var _ = event.thenRun(result::onSuccess);
             });
         }
     }

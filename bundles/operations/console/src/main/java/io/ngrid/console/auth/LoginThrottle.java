@@ -3,7 +3,7 @@ package io.ngrid.console.auth;
 import io.ngrid.api.Printable;
 import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,7 +40,7 @@ final class LoginThrottle {
 
     /** A token bucket for each key, stored as the time at which it is full again. Concurrent failures can overdraw it. */
     private static final class Budget {
-        private final Map<String, Long> fullAt = new LinkedHashMap<>(16, 0.75f, true);
+        private final SequencedMap<String, Long> fullAt = new LinkedHashMap<>(16, 0.75f, true);
         private final int burst;
         private final long refillMillis;
 
@@ -56,7 +56,7 @@ final class LoginThrottle {
         void spend(String key, long now) {
             fullAt.put(key, Math.max(now, fullAt.getOrDefault(key, now)) + refillMillis);
             if (fullAt.size() > MAX_TRACKED) {
-                fullAt.remove(fullAt.keySet().iterator().next());
+                fullAt.pollFirstEntry();
             }
         }
     }

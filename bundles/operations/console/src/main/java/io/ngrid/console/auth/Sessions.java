@@ -4,8 +4,8 @@ import io.ngrid.spi.login.ShippedLogin;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class Sessions {
     static final long RECHECK_MILLIS = Duration.ofSeconds(10).toMillis();
 
     /** Least recently used first. */
-    private final Map<String, Session> byDigest = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, Session> byDigest = new LinkedHashMap<>(16, 0.75f, true);
 
     private final LongSupplier millis;
 
@@ -37,7 +37,7 @@ final class Sessions {
         if (own.size() >= MAX_PER_USER) {
             byDigest.values().remove(own.getFirst());
         } else if (byDigest.size() >= MAX) {
-            byDigest.remove(byDigest.keySet().iterator().next());
+            byDigest.pollFirstEntry();
         }
         SessionToken token = SessionToken.random();
         byDigest.put(token.digest(), new Session(user, token.encrypt(password), now));

@@ -14,7 +14,6 @@ import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -102,9 +101,7 @@ final class BulkAction {
         if (action != Action.DELETE) {
             return search.matches(done, count);
         }
-        List<Stamped> batch = new ArrayList<>(search.matches(size - done - count, count));
-        Collections.reverse(batch);
-        return batch;
+        return search.matches(size - done - count, count).reversed();
     }
 
     private void end(Phase phase, long untouched, String reason) {
