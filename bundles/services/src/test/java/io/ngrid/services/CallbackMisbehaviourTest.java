@@ -319,10 +319,6 @@ class CallbackMisbehaviourTest {
             Stream.of(type.getConstructors())
                     .forEach(constructor -> found.addAll(List.of(constructor.getParameterTypes())));
             for (Method method : type.getMethods()) {
-                if (type == NodeView.class
-                        && method.getName().matches("answerPeers|completeConsumers|reportPolicies")) {
-                    continue; // only the management bundle calls them
-                }
                 found.addAll(List.of(method.getParameterTypes()));
                 if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {
                     found.add(method.getReturnType());

@@ -10,8 +10,8 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.ClusterEvent;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.io.StringReader;
@@ -107,7 +107,7 @@ class EditedFilesTest {
     }
 
     private List<String> changes() {
-        return ((NodeView) node)
+        return ((NodeAdmin) node)
                 .events().stream()
                         .filter(event -> event.action().equals("queue-set")
                                 && !event.user().isEmpty())

@@ -14,7 +14,7 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueScan;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,7 +95,7 @@ class QueueServiceRestartTest {
             replaced.countDown();
             await().atMost(Timeouts.HANG).until(() -> !once.deadLetters(0, 1).isEmpty());
         }
-        assertThat(((NodeView) fixture.node()).stackTrace("once", 1))
+        assertThat(((NodeAdmin) fixture.node()).stackTrace("once", 1))
                 .startsWith("java.lang.IllegalStateException: no customer\n");
     }
 

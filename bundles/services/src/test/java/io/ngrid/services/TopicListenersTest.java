@@ -20,7 +20,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.runtime.BundleAware;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.testlog.LogCapture;
 import java.lang.reflect.InvocationTargetException;
@@ -423,7 +423,8 @@ class TopicListenersTest {
             awaitRefusal("dead-letter queue");
             probe.unregister();
         }
-        assertThat(((NodeView) node).events()).noneMatch(event -> event.target().matches("orders.(bad|z.dlq)"));
+        assertThat(((NodeAdmin) node).events())
+                .noneMatch(event -> event.target().matches("orders.(bad|z.dlq)"));
     }
 
     @Test
@@ -539,7 +540,7 @@ class TopicListenersTest {
                 .until(() -> node.queueSettings("orders.late").orElseThrow().capacity() == 50);
         assertThat(log.text().lines().filter(line -> line.contains("orders.late") && line.contains("WARN")))
                 .isEmpty();
-        assertThat(((NodeView) node).events()).allMatch(event -> event.succeeded());
+        assertThat(((NodeAdmin) node).events()).allMatch(event -> event.succeeded());
     }
 
     /** A visit of an object reads the node's name for its service, and a listener's attempt asks whether the node can serve. */

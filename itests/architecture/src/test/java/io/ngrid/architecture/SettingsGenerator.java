@@ -3,6 +3,7 @@ package io.ngrid.architecture;
 import static io.ngrid.architecture.GeneratedFiles.code;
 import static java.util.stream.Collectors.joining;
 
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.gateway.Policy;
@@ -34,7 +35,7 @@ record SettingsGenerator(GeneratedFiles files) {
                 "pid",
                 "The NGrid node of this container. Durations require a unit, as in 100ms, 10s, 5m, 1h or 7d.",
                 NodeSettings.keys().toList());
-        List<Section<?>> amqp = privateTable(Class.forName("io.ngrid.amqp.AmqpSettings"), "SECTIONS");
+        List<Section<?>> amqp = List.copyOf(AmqpSettings.SECTIONS);
         sections("amqp", amqp);
         metatype(
                 "messaging/amqp",

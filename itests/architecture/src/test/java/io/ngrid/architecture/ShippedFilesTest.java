@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Authenticator;
 import io.ngrid.amqp.Permission;
+import io.ngrid.amqp.settings.AmqpOption;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.spi.settings.ConfigFile;
 import java.io.IOException;
 import java.io.StringReader;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -48,18 +50,21 @@ class ShippedFilesTest {
         AmqpConfig shipped =
                 AmqpConfig.builder().authenticator(nobody).settings(amqp).build();
         AmqpConfig defaults = AmqpConfig.builder().authenticator(nobody).build();
-        assertThat(shipped).usingRecursiveComparison().ignoringFields("grants").isEqualTo(defaults);
+        List<String> keys = new ArrayList<>();
+        for (Field field : AmqpSettings.class.getFields()) {
+            if (field.get(null) instanceof AmqpOption<?> option) {
+                assertThat(shipped.get(option)).as(option.key()).isEqualTo(defaults.get(option));
+                keys.add(option.key());
+            }
+        }
         for (String role : List.of("admin", "manager")) {
             assertThat(Permission.values())
                     .allSatisfy(permission -> assertThat(shipped.patterns(role, permission))
                             .isEqualTo(defaults.patterns(role, permission)));
         }
-        long settings = Arrays.stream(AmqpConfig.class.getDeclaredFields())
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                .count();
         assertThat(amqp.keySet().stream().filter(key -> !key.startsWith("role.")))
-                .as("one key for each field but the authenticator, the roles and the policies")
-                .hasSize((int) settings - 3);
+                .as("one key for each option")
+                .containsExactlyInAnyOrderElementsOf(keys);
     }
 
     /** Only the lines of the file grant permissions, and an upgrade keeps the file. */

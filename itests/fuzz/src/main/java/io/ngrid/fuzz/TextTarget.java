@@ -8,9 +8,9 @@ import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueConsumer;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -53,11 +53,11 @@ final class TextTarget implements Target, AutoCloseable {
         assertRejected(() -> NGridConfig.builder().nodeId(text).build());
         assertRejected(() -> NGridConfig.builder().peers("127.0.0.1:" + text).build());
         assertRejected(() -> node.queue("nasty", Codecs.string()).admin().move(1, text));
-        ((NodeView) node).audit(new Actor(text, Actor.Channel.SHELL), "queue-purge", text, false, text);
+        ((NodeAdmin) node).audit(new Actor(text, Actor.Channel.SHELL), "queue-purge", text, false, text);
         if (text.length() < LONG / 2 && text.indexOf('\0') < 0) { // otherwise it is not a valid path
             Path backup = home.resolve(text.replace('/', '-') + random.nextInt());
-            ((NodeView) node).backup(backup, line -> {});
-            assertRejected(() -> ((NodeView) node).backup(backup, line -> {}));
+            ((NodeAdmin) node).backup(backup, line -> {});
+            assertRejected(() -> ((NodeAdmin) node).backup(backup, line -> {}));
         }
     }
 

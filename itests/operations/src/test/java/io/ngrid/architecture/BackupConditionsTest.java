@@ -20,9 +20,9 @@ import io.ngrid.metrics.Scrape;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.LockView;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
@@ -56,7 +56,7 @@ class BackupConditionsTest {
                 .option("backup.directory", backups.toString())
                 .build();
         try (NGridNode node = OlderNodes.start(config, FeatureLevel.LATEST, () -> now);
-                ManagementService management = new ManagementService((NodeView) node)) {
+                ManagementService management = new ManagementService((NodeAdmin) node)) {
             NodeMXBean bean = NodeMBeans.of(management);
             assertThat(awaitFinding(management, "backup-failed").summary()).contains("node-1", "mount its disk");
             assertThat(run(management, "ngrid:status")).contains("none in " + backups);

@@ -22,8 +22,8 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
@@ -139,7 +139,7 @@ class ClusterAdviceTest {
     }
 
     private static List<Finding> findings(NGridNode node, String code) {
-        try (ManagementService management = new ManagementService((NodeView) node)) {
+        try (ManagementService management = new ManagementService((NodeAdmin) node)) {
             return management.monitoring().allFindings().stream()
                     .filter(finding -> finding.code().equals(code))
                     .toList();
@@ -188,7 +188,7 @@ class ClusterAdviceTest {
             nodes.stop(1);
             nodes.stop(3);
             String advice;
-            try (ManagementService management = new ManagementService((NodeView) nodes.node(2))) {
+            try (ManagementService management = new ManagementService((NodeAdmin) nodes.node(2))) {
                 advice = eventually()
                         .until(
                                 () -> management.monitoring().allFindings().stream()
@@ -212,7 +212,7 @@ class ClusterAdviceTest {
         try (TestCluster nodes = cluster(1)) {
             level = FeatureLevel.LATEST - 1;
             queue(nodes.start(1)).add("kept");
-            assertThat(((NodeView) nodes.node(1)).beginInstallation("next")).isPositive();
+            assertThat(((NodeAdmin) nodes.node(1)).beginInstallation("next")).isPositive();
             level = FeatureLevel.LATEST;
             NGridNode node = nodes.start(1);
             queue(node).add("later");
@@ -315,13 +315,13 @@ class ClusterAdviceTest {
     }
 
     private static String run(NGridNode node, String line) throws Exception {
-        try (ManagementService management = new ManagementService((NodeView) node)) {
+        try (ManagementService management = new ManagementService((NodeAdmin) node)) {
             return OperatorShell.run(management, line);
         }
     }
 
     private static String refusal(NGridNode node, String line) {
-        try (ManagementService management = new ManagementService((NodeView) node)) {
+        try (ManagementService management = new ManagementService((NodeAdmin) node)) {
             return OperatorShell.refusal(management, line);
         }
     }
@@ -331,7 +331,7 @@ class ClusterAdviceTest {
     }
 
     private static NodeStatus status(NGridNode node) {
-        return ((NodeView) node).status();
+        return ((NodeAdmin) node).status();
     }
 
     private static DistributedQueue<String> queue(NGridNode node) {

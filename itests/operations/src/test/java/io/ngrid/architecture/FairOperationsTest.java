@@ -21,8 +21,8 @@ import io.ngrid.metrics.Scrape;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.LatencyHistogram;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class FairOperationsTest {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private NGridNode node;
-    private NodeView view;
+    private NodeAdmin view;
     private ManagementService management;
     private Monitoring monitoring;
 
@@ -59,7 +59,7 @@ class FairOperationsTest {
                 .dataDirectory(directory)
                 .build());
         opened.push(node);
-        view = (NodeView) node;
+        view = (NodeAdmin) node;
         management = new ManagementService(view);
         opened.push(management);
         monitoring = FastMonitoring.of(view);

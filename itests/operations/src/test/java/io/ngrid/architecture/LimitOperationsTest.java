@@ -22,7 +22,7 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -57,7 +57,7 @@ class LimitOperationsTest {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private NGridNode node;
-    private NodeView view;
+    private NodeAdmin view;
     private ManagementService management;
     private Monitoring monitoring;
 
@@ -74,7 +74,7 @@ class LimitOperationsTest {
                 .dataDirectory(directory.resolve(data))
                 .build());
         opened.push(node);
-        view = (NodeView) node;
+        view = (NodeAdmin) node;
         management = new ManagementService(view);
         opened.push(management);
         monitoring = FastMonitoring.of(view);

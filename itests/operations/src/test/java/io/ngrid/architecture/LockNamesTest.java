@@ -8,8 +8,8 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.management.findings.FindingTexts;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.LockView;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class LockNamesTest {
     @Test
     void theShellListsThemAndBreaksThemAsAFindingAdvises() throws Exception {
         try (NGridNode node = start();
-                ManagementService management = new ManagementService((NodeView) node)) {
+                ManagementService management = new ManagementService((NodeAdmin) node)) {
             for (String name : List.of(
                     "order:4711", "it's \"$HOME\" (a|b); \\n", "é€ ${x} [y] <z>", "a: b/c", "%(1)", " c:\\users\\")) {
                 try (HeldLock held = node.lock(name, DistributedLock.MAX_LEASE).acquire()) {

@@ -20,11 +20,11 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.FakeGateway;
@@ -85,7 +85,7 @@ final class ManagedNode implements AutoCloseable {
 
     private record State(Map<String, Map<Effect, Object>> objects, Map<Effect, Object> others) {}
 
-    final NodeView view;
+    final NodeAdmin view;
     final FakeGateway gateway = new GatewayWithPolicy();
     private final NGridNode node;
     private final Path directory;
@@ -98,7 +98,7 @@ final class ManagedNode implements AutoCloseable {
 
     ManagedNode(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        view = (NodeView) NGridNodes.start(Timeouts.config()
+        view = (NodeAdmin) NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(Ports.free(1)[0])
                 .durability(Durability.OS)
@@ -219,7 +219,7 @@ final class ManagedNode implements AutoCloseable {
     }
 
     private Schedules schedules() {
-        return ((Schedules.Host) view).schedules();
+        return view.schedules();
     }
 
     private List<MapSettings> maps() {

@@ -11,11 +11,11 @@ import io.ngrid.management.osgi.ManagementComponent;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.SearchFormat;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -81,7 +81,7 @@ final class ManagementChannels implements AutoCloseable {
     private final Map<String, DynamicMBean> beans = new ConcurrentHashMap<>();
     private final Map<String, Class<?>> commands = new TreeMap<>();
 
-    ManagementChannels(NodeView view, ClientGateway gateway) throws IOException, ClassNotFoundException {
+    ManagementChannels(NodeAdmin view, ClientGateway gateway) throws IOException, ClassNotFoundException {
         service = new ManagementService(view);
         service.addGateway(gateway, "");
         console = new WebConsole(

@@ -31,7 +31,7 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -86,9 +87,9 @@ class QueueAdviceTest {
                 .dataDirectory(directory.resolve("data"))
                 .build());
         opened.push(node);
-        management = new ManagementService((NodeView) node);
+        management = new ManagementService((NodeAdmin) node);
         opened.push(management);
-        monitoring = FastMonitoring.of((NodeView) node);
+        monitoring = FastMonitoring.of((NodeAdmin) node);
         queue("unrelated").add("kept");
         map("unrelated").put("key", "kept");
     }
@@ -316,7 +317,8 @@ class QueueAdviceTest {
     @ParameterizedTest
     @ValueSource(strings = {"orders/eu", "Consumer.billing.VirtualTopic.orders"})
     void clientUsesTheQueueThatItsRefusalCreates(String address) throws Exception {
-        JMSContext jms = connect(serve(AmqpConfig.builder().autoCreate(false)), JMSContext.AUTO_ACKNOWLEDGE);
+        JMSContext jms = connect(
+                serve(AmqpConfig.builder().settings(Map.of("auto.create", "false"))), JMSContext.AUTO_ACKNOWLEDGE);
         Queue queue = jms.createQueue(address);
 
         run(printed(catchThrowable(() -> jms.createConsumer(queue)).getMessage(), "queue-create"));

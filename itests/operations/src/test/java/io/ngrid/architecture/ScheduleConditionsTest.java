@@ -13,7 +13,7 @@ import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.OlderNodes;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.Finding;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
@@ -58,7 +58,7 @@ class ScheduleConditionsTest {
                                 () -> wrongClocks.getOrDefault(config.nodeId().value(), now)))
                 .start()
                 .awaitReady();
-        management = new ManagementService((NodeView) cluster.node(1));
+        management = new ManagementService((NodeAdmin) cluster.node(1));
     }
 
     @Test
@@ -91,8 +91,8 @@ class ScheduleConditionsTest {
         declare(2, CRON);
         management.close();
         cluster.stop(1);
-        ((Schedules.Host) cluster.node(2)).schedules().runNow(NAME);
-        management = new ManagementService((NodeView) cluster.start(1));
+        ((NodeAdmin) cluster.node(2)).schedules().runNow(NAME);
+        management = new ManagementService((NodeAdmin) cluster.start(1));
         assertThat(run("list")).contains("2027-01-14T13:00");
 
         cluster.stop(2);

@@ -13,7 +13,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.Schedule;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -109,7 +109,7 @@ class TranscriptsTest {
                         .with(config -> config.durability(Durability.OS))
                         .start()
                         .awaitReady();
-                ManagementService management = new ManagementService((NodeView) cluster.node(3))) {
+                ManagementService management = new ManagementService((NodeAdmin) cluster.node(3))) {
             addTheObjectsOfTheManual(cluster.node(3), management);
             // Dead letters add a row to the status, so they come last.
             Map<Boolean, List<Transcript>> needDeadLetters = tables.stream()

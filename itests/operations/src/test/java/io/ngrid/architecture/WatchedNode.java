@@ -11,12 +11,12 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.view.ClusterEvent;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Timeouts;
@@ -39,7 +39,7 @@ final class WatchedNode implements AutoCloseable {
 
     final MemoryDisk disk;
     final NGridNode node;
-    final NodeView view;
+    final NodeAdmin view;
     final ManagementService management;
     volatile long freeBytes = DISK_BYTES;
     volatile long totalBytes = DISK_BYTES;
@@ -58,7 +58,7 @@ final class WatchedNode implements AutoCloseable {
                 new CoreElectionFactory(),
                 new CoreReplicationFactory(),
                 overriding(StorageFactory.class, new NqueueStorageFactory(), Map.of("disk", () -> sized)));
-        view = (NodeView) node;
+        view = (NodeAdmin) node;
         management = new ManagementService(view);
     }
 

@@ -10,7 +10,7 @@ import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.camel.Site.Style;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.testlog.LogCapture;
@@ -111,7 +111,7 @@ class ClusterServiceTest {
         long token = first.lock().token();
         first.block();
 
-        ((NodeView) node).breakLock(LOCK, token);
+        ((NodeAdmin) node).breakLock(LOCK, token);
         eventually().until(() -> !first.service.isLeader(NAMESPACE));
         assertThat(first.lock().isHeld()).isFalse();
         assertLockIsTaken();
@@ -192,13 +192,13 @@ class ClusterServiceTest {
         first.block();
 
         if (lossFirst) {
-            ((NodeView) node).breakLock(LOCK, token);
+            ((NodeAdmin) node).breakLock(LOCK, token);
             eventually().until(() -> !first.service.isLeader(NAMESPACE));
         }
         CompletableFuture<Void> stop = CompletableFuture.runAsync(first.camel::stop);
         eventually().until(first.camel::isStopping);
         if (!lossFirst) {
-            ((NodeView) node).breakLock(LOCK, token);
+            ((NodeAdmin) node).breakLock(LOCK, token);
             eventually().until(() -> !first.service.isLeader(NAMESPACE));
         }
         first.unblock();
@@ -333,7 +333,7 @@ class ClusterServiceTest {
 
         view.stop();
         view.start();
-        eventually().until(() -> ((NodeView) node).locks().stream().anyMatch(lock -> lock.token() > broken));
+        eventually().until(() -> ((NodeAdmin) node).locks().stream().anyMatch(lock -> lock.token() > broken));
         int before = taken.get();
         slow.unblock();
 
@@ -560,7 +560,7 @@ class ClusterServiceTest {
         HeldLock lock = eventually()
                 .until(() -> site.service.heldLock(namespace), Optional::isPresent)
                 .orElseThrow();
-        ((NodeView) node).breakLock(lock.name(), lock.token());
+        ((NodeAdmin) node).breakLock(lock.name(), lock.token());
         eventually().until(() -> !lock.isHeld());
         return lock.token();
     }

@@ -13,7 +13,7 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testing.TestNode;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -642,7 +642,7 @@ class IdempotentRepositoryTest {
     }
 
     private static long lastIndex(NGridNode node) {
-        return ((NodeView) node).status().log().lastIndex();
+        return ((NodeAdmin) node).status().log().lastIndex();
     }
 
     private CamelContext context() {

@@ -179,7 +179,6 @@ class JmsRecipesTest {
         server = AmqpServers.start(
                 cluster.node(1),
                 AmqpConfig.builder()
-                        .host("127.0.0.1")
                         .port(port)
                         .authenticator(Authenticator.of("camel", "secret", "admin"))
                         .build());

@@ -8,10 +8,9 @@ import io.ngrid.management.jmx.NodeBeans;
 import io.ngrid.management.jmx.ServerRegistry;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.metrics.Exposition;
-import io.ngrid.spi.admin.ManagedNode;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.Monitoring;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,14 +37,14 @@ public final class NGridManagement implements AutoCloseable {
     /** Makes the check for a node's name and its registration one step. */
     private static final Object LIFE_CYCLE = new Object();
 
-    private final NGridNode node;
+    private final NodeAdmin node;
     private final MBeanServer server;
 
     // Set and cleared under LIFE_CYCLE.
     private volatile @Nullable ManagementService service;
     private @Nullable NodeBeans beans;
 
-    private NGridManagement(NGridNode node, MBeanServer server) {
+    private NGridManagement(NodeAdmin node, MBeanServer server) {
         this.node = node;
         this.server = server;
     }
@@ -70,30 +69,30 @@ public final class NGridManagement implements AutoCloseable {
      * @return the management, which closing the node also closes
      */
     public static NGridManagement start(NGridNode node, MBeanServer server) {
-        if (!(node instanceof NodeView view)) {
+        if (!(node instanceof NodeAdmin admin)) {
             throw new IllegalArgumentException(
                     "the node must be one that NGridNodes.start has returned, not a wrapper or mock: "
                             + node.getClass().getName());
         }
-        NGridManagement management = new NGridManagement(node, server);
+        NGridManagement management = new NGridManagement(admin, server);
         synchronized (LIFE_CYCLE) {
-            management.open(view);
+            management.open();
         }
         return management;
     }
 
-    private void open(NodeView view) {
-        String id = view.status().node().value();
+    private void open() {
+        String id = node.status().node().value();
         if (server.isRegistered(NodeBeans.nameOfNode(id))) {
             throw new ConfigurationException(
                     "the MBeans of a node " + id
                             + " are registered already: manage each node only once, and give nodes with the same ID different MBean servers");
         }
-        if (node instanceof ManagedNode managed && !managed.attach(this::close)) {
+        if (!node.attach(this::close)) {
             throw new ConfigurationException("node " + id + " is managed already: close its NGridManagement first");
         }
         try {
-            ManagementService started = new ManagementService(view);
+            ManagementService started = new ManagementService(node);
             service = started;
             ServerRegistry registry = new ServerRegistry(server);
             NodeBeans registered = new NodeBeans(started, registry, registry);
@@ -191,8 +190,6 @@ public final class NGridManagement implements AutoCloseable {
         if (started != null) {
             started.close();
         }
-        if (node instanceof ManagedNode managed) {
-            managed.detach();
-        }
+        node.detach();
     }
 }

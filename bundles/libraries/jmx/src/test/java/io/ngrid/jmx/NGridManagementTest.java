@@ -17,7 +17,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.management.NodeMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testing.TestNode;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -81,7 +81,7 @@ class NGridManagementTest {
             assertThat(orders.poll()).isEqualTo("order-1");
             await().atMost(Timeouts.HANG)
                     .untilAsserted(() ->
-                            assertThat(((NodeView) node).events().toString()).contains("(unauthenticated)"));
+                            assertThat(((NodeAdmin) node).events().toString()).contains("(unauthenticated)"));
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -204,7 +204,7 @@ class NGridManagementTest {
         try (TestNode test = TestNode.start();
                 NGridManagement management = NGridManagement.start(test.node(), own)) {
             test.queue("orders", Codecs.string()).add("order-1");
-            NodeView view = (NodeView) test.node();
+            NodeAdmin view = (NodeAdmin) test.node();
 
             test.restart();
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spring.ManualPage.Script;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class KubernetesPageTest {
     }
 
     private int voters() {
-        return ((NodeView) node("shop-0")).status().voters().size();
+        return ((NodeAdmin) node("shop-0")).status().voters().size();
     }
 
     private static String commandsWith(String text) throws IOException {

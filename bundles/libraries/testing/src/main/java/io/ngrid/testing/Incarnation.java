@@ -23,9 +23,9 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.runtime.worker.Consumption;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.held.HeldEntries;
 import io.ngrid.spi.settings.Settings;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +78,7 @@ final class Incarnation {
         client = internals.client();
         try {
             sync();
-            var _ = ((NodeView) node()).statusNow(); // publishes the state that node().state() reports
+            var _ = ((NodeAdmin) node()).statusNow(); // publishes the state that node().state() reports
         } catch (RuntimeException | Error e) {
             node().close();
             throw e;

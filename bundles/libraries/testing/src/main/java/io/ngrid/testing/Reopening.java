@@ -10,10 +10,9 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.node.schedule.Scheduler;
-import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.held.EntryOwner;
-import io.ngrid.spi.view.NodeView;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -62,12 +61,7 @@ final class Reopening implements InvocationHandler {
 
     static NGridNode node(Supplier<NGridNode> current, EntryOwner entries) {
         Class<?>[] types = {
-            NGridNode.class,
-            GatewayHost.class,
-            NodeView.class,
-            ConditionHost.class,
-            ListenerHost.class,
-            Scheduler.Host.class
+            NGridNode.class, GatewayHost.class, NodeAdmin.class, ListenerHost.class, Scheduler.Host.class
         };
         return (NGridNode) Proxy.newProxyInstance(
                 GatewayHost.class.getClassLoader(), types, new Reopening(current, entries, current::get, null));
@@ -111,6 +105,9 @@ final class Reopening implements InvocationHandler {
                 case "hashCode" -> System.identityHashCode(proxy);
                 default -> target().toString();
             };
+        }
+        if (method.getDeclaringClass() == NodeAdmin.class && method.getName().equals("attach")) {
+            return true; // a restart closes the current node, but must not close its management
         }
         if (method.getReturnType() == HeldEntry.class) {
             return entries.hold((DistributedMap<?, ?>) proxy, arguments);

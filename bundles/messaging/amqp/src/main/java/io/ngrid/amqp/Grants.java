@@ -1,15 +1,21 @@
 package io.ngrid.amqp;
 
+import io.ngrid.amqp.settings.AmqpSettings;
+import io.ngrid.spi.settings.ConfigFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The patterns of each role and permission. */
 final class Grants {
     private static final Map<String, Set<Permission>> BUILT_IN =
             Map.of("admin", Set.of(Permission.values()), "manager", Set.of(Permission.SEND, Permission.CONSUME));
+
+    private static final Pattern KEY = Pattern.compile("role\\.(.+)\\.(send|consume|create)", Pattern.CASE_INSENSITIVE);
 
     private record Grant(String role, Permission permission) {}
 
@@ -18,6 +24,17 @@ final class Grants {
     /** Replaces the patterns of a role. */
     void put(String role, Permission permission, List<String> patterns) {
         granted.put(new Grant(canonical(role), permission), patterns);
+    }
+
+    /** Reads the key of a permission, and refuses any other key. */
+    void read(ConfigFile file, String key) {
+        Matcher role = KEY.matcher(key);
+        if (!role.matches()) {
+            // Without the value, which may be a password.
+            throw file.error(key, "is not a setting of the AMQP server: correct its spelling, or remove it", null);
+        }
+        Permission permission = Permission.valueOf(role.group(2).toUpperCase(Locale.ROOT));
+        put(role.group(1), permission, file.read(key, AmqpSettings.PATTERNS, List.of()));
     }
 
     /** A setting for {@code ADMIN} also applies to {@code admin}, as all keys ignore case, but not the reverse. */
@@ -30,7 +47,7 @@ final class Grants {
 
     /** Returns a copy, after it has checked the patterns. */
     Grants validated() {
-        granted.forEach((grant, patterns) -> AmqpConfig.checkedPatterns(
+        granted.forEach((grant, patterns) -> AmqpConfig.checkPatterns(
                 lowerCase("role." + grant.role() + "." + grant.permission().name()), patterns));
         Grants copy = new Grants();
         copy.granted.putAll(granted);

@@ -1,6 +1,7 @@
 package io.ngrid.amqp;
 
 import io.ngrid.amqp.server.AmqpServers;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.jms.client.NGridConnectionFactory;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -77,9 +79,13 @@ public final class AmqpCluster implements AutoCloseable {
     public static AmqpConfig.Builder config() {
         return AmqpConfig.builder()
                 .port(0)
-                .handshakeTimeout(Timeouts.HANG)
-                .idleTimeout(Timeouts.HANG)
-                .outageTimeout(Timeouts.HANG)
+                .settings(Map.of(
+                        "handshake.timeout",
+                        Timeouts.HANG.toMillis() + "ms",
+                        "idle.timeout",
+                        Timeouts.HANG.toMillis() + "ms",
+                        "outage.timeout",
+                        Timeouts.HANG.toMillis() + "ms"))
                 .authenticator((user, password) ->
                         password.equals(PASSWORD) ? Set.of(user.equals(USER) ? "admin" : user) : Set.of());
     }
@@ -93,7 +99,7 @@ public final class AmqpCluster implements AutoCloseable {
     }
 
     public int port(int number) {
-        return serverConfigs.get(number - 1).port();
+        return serverConfigs.get(number - 1).get(AmqpSettings.PORT);
     }
 
     public String uri(int number) {

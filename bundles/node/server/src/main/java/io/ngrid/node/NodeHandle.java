@@ -290,13 +290,13 @@ class NodeHandle implements NGridNode, GatewayHost {
         ClusterCalls.catchUp(parts.client, parts.timeoutNanos);
     }
 
-    /** See {@link io.ngrid.spi.view.NodeView#elements}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#elements}. */
     public final ElementStore elements(String queue) {
         return new ReplicaElements(
                 queue, parts.client, parts.engine.replica(), this::awaitAcknowledged, parts.timeoutNanos);
     }
 
-    /** See {@link io.ngrid.spi.view.NodeView#mapKeys}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#mapKeys}. */
     public final Stream<byte[]> mapKeys(String map, byte[] from) {
         awaitAcknowledged();
         MapState found = trusted().map(map);
@@ -311,7 +311,7 @@ class NodeHandle implements NGridNode, GatewayHost {
                 .map(key -> key.bytes().clone());
     }
 
-    /** See {@link io.ngrid.spi.view.NodeView#mapValue}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#mapValue}. */
     public final Versioned<byte[]> mapValue(String map, byte[] key) {
         StoredValue found = trusted().value(map, key);
         return found == null

@@ -188,7 +188,7 @@ final class NodeParts implements ScheduledBackups.Host {
                 queue -> management.consumers.of(queue, bundle, System::nanoTime));
     }
 
-    /** See {@link io.ngrid.spi.admin.ManagedNode#attach}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#attach}. */
     boolean attach(Runnable action) {
         Runnable attached = onClose.compareAndExchange(null, action);
         if (CLOSED.equals(attached)) {

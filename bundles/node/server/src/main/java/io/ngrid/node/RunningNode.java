@@ -28,10 +28,8 @@ import io.ngrid.runtime.EntryLeases;
 import io.ngrid.runtime.SettingsDeclaration;
 import io.ngrid.runtime.worker.Workers;
 import io.ngrid.spi.admin.KeyBacklogs;
-import io.ngrid.spi.admin.KeyHost;
 import io.ngrid.spi.admin.KeyWaits;
-import io.ngrid.spi.admin.ManagedNode;
-import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Actor;
@@ -46,7 +44,6 @@ import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
@@ -70,15 +67,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
-final class RunningNode extends NodeHandle
-        implements NodeView,
-                ListenerHost,
-                BundleAware,
-                ConditionHost,
-                KeyHost,
-                ManagedNode,
-                Scheduler.Host,
-                Schedules.Host {
+final class RunningNode extends NodeHandle implements NodeAdmin, ListenerHost, BundleAware, Scheduler.Host {
     /** Maximum time that {@link #statusNow} waits for an up-to-date status. */
     private static final long STATUS_TIMEOUT_NANOS = 1_000_000_000L;
 

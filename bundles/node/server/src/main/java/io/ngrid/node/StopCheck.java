@@ -22,7 +22,7 @@ record StopCheck(NodeOperations operations, Duration heartbeat, Supplier<List<No
 
     private static final long LOOP_TIMEOUT_SECONDS = 2;
 
-    /** See {@link io.ngrid.spi.view.NodeView#whyNeeded}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#whyNeeded}. */
     Optional<String> whyNeeded() {
         try {
             long index = operations.commitIndex().get(LOOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);

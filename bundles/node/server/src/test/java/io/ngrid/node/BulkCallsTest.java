@@ -18,7 +18,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.management.ManagementFactory;
@@ -279,7 +279,7 @@ class BulkCallsTest {
 
     private void awaitWaiters(String queue, int count) {
         await().atMost(Timeouts.HANG)
-                .until(() -> ((NodeView) node)
+                .until(() -> ((NodeAdmin) node)
                         .status().queues().stream()
                                 .anyMatch(status -> status.name().equals(queue) && status.waiters() == count));
     }

@@ -13,9 +13,9 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.transport.NettyTransportFactory;
@@ -113,8 +113,8 @@ class DamagedFilesTest {
         return drained;
     }
 
-    private NodeView view(int node) {
-        return (NodeView) cluster.node(node);
+    private NodeAdmin view(int node) {
+        return (NodeAdmin) cluster.node(node);
     }
 
     private Integrity integrity(int node) {

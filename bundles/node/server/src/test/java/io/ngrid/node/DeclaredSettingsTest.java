@@ -22,10 +22,9 @@ import io.ngrid.api.StorageFullException;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.runtime.BundleAware;
-import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -89,7 +88,7 @@ class DeclaredSettingsTest {
     }
 
     private List<String> differences() {
-        return ((ConditionHost) node())
+        return ((NodeAdmin) node())
                 .conditions().values().stream()
                         .flatMap(List::stream)
                         .filter(condition -> condition.is(FindingType.FILE_DIFFERS))
@@ -98,7 +97,7 @@ class DeclaredSettingsTest {
     }
 
     private List<String> events(String action) {
-        return ((NodeView) node())
+        return ((NodeAdmin) node())
                 .events().stream()
                         .filter(event -> event.action().equals(action))
                         .map(event -> event.user() + " " + event.succeeded() + " " + event.result())
@@ -178,12 +177,12 @@ class DeclaredSettingsTest {
     void openingByNameChangesAndWritesNothing() {
         QueueSettings bounded = expiring(HOUR).withCapacity(5);
         node().queue(bounded, TEXT).add("1");
-        long index = ((NodeView) node()).statusNow().applied().index();
+        long index = ((NodeAdmin) node()).statusNow().applied().index();
 
         assertThat(node().queue("orders", TEXT).size()).isOne();
         assertThat(node().queue(bounded, TEXT).size()).isOne();
 
-        assertThat(((NodeView) node()).statusNow().applied().index()).isEqualTo(index);
+        assertThat(((NodeAdmin) node()).statusNow().applied().index()).isEqualTo(index);
         assertThat(stored("orders")).isEqualTo(bounded);
     }
 

@@ -13,7 +13,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.Versioned;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -117,6 +117,6 @@ class ExactlyOnceTest {
         // A delivery survives the loss of the leader and of the node that received it.
         assertThat(queue(customer, "kept").receive(Duration.ZERO, LEASE)).isEmpty();
         queue(customer, "kept").resume(kept).ack();
-        assertThat(((NodeView) customer).held("kept")).isEmpty();
+        assertThat(((NodeAdmin) customer).held("kept")).isEmpty();
     }
 }

@@ -15,8 +15,8 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.CorruptionException;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -118,12 +118,12 @@ class ExportImportTest {
         try (NGridNode node = NGridNodes.start(config("first"))) {
             Map<String, String> connected = node.map(claims, Codecs.string(), Codecs.string());
             connected.put("client", "then");
-            ((NodeView) node).backup(backup, line -> {});
+            ((NodeAdmin) node).backup(backup, line -> {});
             connected.put("client", "now");
 
-            ((NodeView) node).restore(backup, Selection.ALL, false, line -> {});
+            ((NodeAdmin) node).restore(backup, Selection.ALL, false, line -> {});
             assertThatThrownBy(() ->
-                            ((NodeView) node).restore(backup, new Selection(null, claims, null), true, line -> {}))
+                            ((NodeAdmin) node).restore(backup, new Selection(null, claims, null), true, line -> {}))
                     .hasMessageContaining("load it into another name");
             assertThat(connected.get("client")).isEqualTo("now");
         }
@@ -139,7 +139,7 @@ class ExportImportTest {
         NGridConfig first = config("first");
         try (NGridNode node = NGridNodes.start(first)) {
             fill(node);
-            ((NodeView) node).backup(backup, line -> {});
+            ((NodeAdmin) node).backup(backup, line -> {});
             assertThatThrownBy(() -> export(first.dataDirectory(), Selection.ALL, null, new ArrayList<>()))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("is in use: stop the node");
@@ -153,7 +153,7 @@ class ExportImportTest {
 
         NGridNode imported = NGridNodes.start(config("second"));
         try (imported) {
-            NodeView view = (NodeView) imported;
+            NodeAdmin view = (NodeAdmin) imported;
             assertThat(view.importLines(lines, false, line -> {}))
                     .isEqualTo(
                             "loaded: queue bytes = 3, queue empty = 0, queue orders = 2, queue texts = 6, map orders = 1,"
@@ -168,7 +168,7 @@ class ExportImportTest {
         }
         NGridNode running = NGridNodes.start(config("third"));
         try (running) {
-            ((NodeView) running).restore(backup, Selection.ALL, false, line -> {});
+            ((NodeAdmin) running).restore(backup, Selection.ALL, false, line -> {});
             assertFilled(running);
         }
         NGridConfig fourth = config("fourth");
@@ -189,7 +189,7 @@ class ExportImportTest {
                 """.formatted(codec, level));
         try (NGridNode node = NGridNodes.start(config("first"))) {
             for (boolean append : List.of(false, true)) { // first into a new map, then into an existing one
-                assertThat(((NodeView) node).importLines(file, append, line -> {}))
+                assertThat(((NodeAdmin) node).importLines(file, append, line -> {}))
                         .isEqualTo("loaded: map m = 1");
             }
         }
@@ -252,7 +252,7 @@ class ExportImportTest {
                 "{\"map\":\"m\",\"keyCodec\":\"kryo\",\"valueCodec\":\"string\",\"level\":1,\"keyLevel\":0}",
                 "map m would not find its entries");
         try (NGridNode node = NGridNodes.start(config("first"))) {
-            NodeView view = (NodeView) node;
+            NodeAdmin view = (NodeAdmin) node;
             for (Map.Entry<String, String> testCase : invalid.entrySet()) {
                 Files.writeString(file, testCase.getKey());
                 assertThatThrownBy(() -> view.importLines(file, false, line -> {}))
@@ -276,7 +276,7 @@ class ExportImportTest {
     void backupRequiresNewDirectoryAndRestoreRejectsCorruption() throws IOException {
         Path backup = directory.resolve("backup");
         try (NGridNode node = NGridNodes.start(config("first"))) {
-            NodeView view = (NodeView) node;
+            NodeAdmin view = (NodeAdmin) node;
             fill(node);
             view.backup(backup, line -> {});
             assertThatThrownBy(() -> view.backup(backup, line -> {}))
@@ -318,7 +318,7 @@ class ExportImportTest {
         NGridConfig source = config("source");
         try (NGridNode node = NGridNodes.start(source)) {
             offerWithKeys(node, 0, 1_000, keys);
-            ((NodeView) node).backup(directory.resolve("backup"), line -> {});
+            ((NodeAdmin) node).backup(directory.resolve("backup"), line -> {});
             offerWithKeys(node, 1_000, 2_000, keys);
         }
         NGridConfig target = config("target");

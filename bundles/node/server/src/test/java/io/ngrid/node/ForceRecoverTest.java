@@ -9,8 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
-import io.ngrid.spi.finding.ConditionHost;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -54,8 +53,8 @@ class ForceRecoverTest {
         nodes.close();
     }
 
-    private NodeView view(int number) {
-        return (NodeView) nodes.node(number);
+    private NodeAdmin view(int number) {
+        return (NodeAdmin) nodes.node(number);
     }
 
     private NodeState state(int number) {
@@ -113,10 +112,9 @@ class ForceRecoverTest {
                 .contains("of cluster " + before, "by ngrid:force-recover");
         assertThat(directory.resolve("node-3/given-up/" + before + "/identity")).exists();
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(((ConditionHost) view(3)).conditions().get("node-3"))
-                                .anyMatch(condition ->
-                                        condition.advice().endsWith("ngrid:kept-files-delete given-up/" + before)));
+                .untilAsserted(() -> assertThat(view(3).conditions().get("node-3"))
+                        .anyMatch(condition ->
+                                condition.advice().endsWith("ngrid:kept-files-delete given-up/" + before)));
 
         nodes.start(2); // with its old data
         await().atMost(TIMEOUT)

@@ -7,7 +7,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Transferred;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -160,7 +160,7 @@ class LeadershipTransferTest {
     }
 
     private Transferred transfer(int from, NodeId to) {
-        Transferred transferred = ((NodeView) nodes.node(from)).transferLeadership(to);
+        Transferred transferred = ((NodeAdmin) nodes.node(from)).transferLeadership(to);
         LOG.info("{}", transferred.summary());
         return transferred;
     }

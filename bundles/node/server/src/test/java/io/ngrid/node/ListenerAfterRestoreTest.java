@@ -10,7 +10,7 @@ import io.ngrid.api.MapEventListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NodeId;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.RefusedException;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.TestCluster;
@@ -180,8 +180,8 @@ class ListenerAfterRestoreTest {
         startAlone(data);
     }
 
-    private NodeView view(int number) {
-        return (NodeView) nodes.node(number);
+    private NodeAdmin view(int number) {
+        return (NodeAdmin) nodes.node(number);
     }
 
     private DistributedMap<String, String> prices(int number) {

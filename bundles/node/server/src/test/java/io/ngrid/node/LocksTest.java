@@ -20,8 +20,8 @@ import io.ngrid.node.client.lock.NodeLocks;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.state.lock.LockState;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.LockView;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
@@ -94,7 +94,7 @@ class LocksTest {
     @Tag("slow")
     void operatorsSeeHeldLocksAndCanRaiseTheTokens() throws Exception {
         NGridNode node = cluster(1).node(1);
-        NodeView view = (NodeView) node;
+        NodeAdmin view = (NodeAdmin) node;
         assertThat(view.raiseTokens(500)).isEqualTo(500);
         HeldLock held = node.lock("a", LONG).acquire();
         Action unrenewed = new LockAction.Acquire("expiring", UUID.randomUUID(), "", LockAction.MIN_LEASE_NANOS);
@@ -115,7 +115,7 @@ class LocksTest {
     @Tag("slow")
     void aBrokenLockIsLostButStaysHeldUntilItsHolderClosesIt() throws Exception {
         TestCluster cluster = cluster(3);
-        NodeView operator = (NodeView) cluster.node(2);
+        NodeAdmin operator = (NodeAdmin) cluster.node(2);
         HeldLock held = cluster.node(1).lock("a", LONG).acquire();
         CompletableFuture<Boolean> notified = new CompletableFuture<>();
         held.onLost(() -> notified.complete(true));
@@ -127,7 +127,7 @@ class LocksTest {
         assertThat(operator.breakLock("a", 0).orElseThrow().token()).isEqualTo(held.token());
 
         assertThat(notified).succeedsWithin(Timeouts.HANG);
-        assertThat(((NodeView) cluster.node(1)).locks())
+        assertThat(((NodeAdmin) cluster.node(1)).locks())
                 .extracting(LockView::broken)
                 .containsExactly(true);
         assertThat(cluster.node(2).lock("a").tryAcquire()).isEmpty();
@@ -208,7 +208,7 @@ class LocksTest {
             held.close();
         });
 
-        ((NodeView) cluster.node(3)).transferLeadership(cluster.node(2).id());
+        ((NodeAdmin) cluster.node(3)).transferLeadership(cluster.node(2).id());
         assertThat(cluster.node(1).atomically(held.holding())).isEqualTo(AtomicResult.DONE);
         assertThat(notified).isNotDone();
         cluster.node(1).close();

@@ -15,11 +15,11 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.runtime.BundleAware;
 import io.ngrid.runtime.ContainerProblem;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.NodeReport;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ class ManagementExchangeTest {
                                             .allMatch(each -> each.detail().length() < 1_010);
                                 }));
                 for (int node = 1; node <= 2; node++) {
-                    NodeView asking = view(cluster, node);
+                    NodeAdmin asking = view(cluster, node);
                     await().atMost(Timeouts.HANG)
                             .untilAsserted(() -> assertThat(asking.holders("node-1", "orders", List.of(2L, 3L)))
                                     .containsOnlyKeys(2L)
@@ -152,7 +152,7 @@ class ManagementExchangeTest {
             view(cluster, 2).audit(ALICE, "queue-purge", "orders\n" + "x".repeat(1_000), false, "no quorum");
             cluster.node(2).close();
             try (NGridNode second = NGridNodes.start(cluster.config(2))) {
-                List<ClusterEvent> saved = ((NodeView) second).events();
+                List<ClusterEvent> saved = ((NodeAdmin) second).events();
                 assertThat(saved)
                         .extracting(
                                 ClusterEvent::user,
@@ -167,7 +167,7 @@ class ManagementExchangeTest {
                                 assertThat(event.target()).doesNotContain("\n").hasSizeLessThan(210));
                 try (NGridNode first = NGridNodes.start(cluster.config(1))) {
                     await().atMost(Timeouts.HANG)
-                            .untilAsserted(() -> assertThat(((NodeView) first).events())
+                            .untilAsserted(() -> assertThat(((NodeAdmin) first).events())
                                     .containsAll(saved)
                                     .doesNotHaveDuplicates()
                                     .extracting(ClusterEvent::action)
@@ -180,7 +180,7 @@ class ManagementExchangeTest {
     @Test
     void followersForwardClusterOperationsAndTheirErrors() {
         try (TestCluster cluster = formed(3)) {
-            NodeView follower = view(cluster, 1);
+            NodeAdmin follower = view(cluster, 1);
             assertThatThrownBy(() -> follower.promote(new NodeId("node-9")))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("node-9");
@@ -205,7 +205,7 @@ class ManagementExchangeTest {
     @Test
     void showsFieldsOnlyWhileAnApplicationHasTheCodec() throws InterruptedException {
         try (TestCluster cluster = formed(1)) {
-            NodeView view = view(cluster, 1);
+            NodeAdmin view = view(cluster, 1);
             DistributedQueue<Order> queue = cluster.node(1)
                     .queue("orders", Codecs.<Order>kryo(getClass().getClassLoader(), Order.class));
             queue.put(new Order("<a>", 2));
@@ -246,7 +246,7 @@ class ManagementExchangeTest {
         return cluster;
     }
 
-    private static NodeView view(TestCluster cluster, int number) {
-        return (NodeView) cluster.node(number);
+    private static NodeAdmin view(TestCluster cluster, int number) {
+        return (NodeAdmin) cluster.node(number);
     }
 }

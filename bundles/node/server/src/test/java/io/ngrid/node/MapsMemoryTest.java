@@ -11,8 +11,8 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.StorageFullException;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -33,7 +33,7 @@ class MapsMemoryTest {
     Path directory;
 
     private static NodeStatus status(NGridNode node) {
-        return ((NodeView) node).status();
+        return ((NodeAdmin) node).status();
     }
 
     private static StorageFullException fill(DistributedMap<String, byte[]> map) {

@@ -13,12 +13,12 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.TestCluster;
@@ -45,7 +45,7 @@ class MembershipTest {
     }
 
     private static NodeStatus status(NGridNode node) {
-        return ((NodeView) node).status();
+        return ((NodeAdmin) node).status();
     }
 
     private static DistributedQueue<String> queue(NGridNode node) {
@@ -172,7 +172,7 @@ class MembershipTest {
             map.put("key", "value");
             awaitThreeHealthyVoters(nodes);
             await().ignoreExceptionsMatching(e -> leader.state() != NodeState.LEADER) // an election may intervene
-                    .until(() -> ((NodeView) leader).remove(removed.id()), Objects::nonNull);
+                    .until(() -> ((NodeAdmin) leader).remove(removed.id()), Objects::nonNull);
             await().atMost(TIMEOUT).until(() -> status(removed).role() == MemberRole.REMOVED);
             await().atMost(TIMEOUT)
                     .until(() -> status(removed).peers().stream().noneMatch(NodeStatus.PeerView::connected));

@@ -15,7 +15,7 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeState;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.replication.CoreReplicationFactory;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.TestCluster;
@@ -69,7 +69,7 @@ class NodeStartTest {
         for (int start = 0; start < 2; start++) {
             try (NGridNode node = NGridNodes.start(config)) {
                 node.queue("orders", Codecs.string()).add("one");
-                ((NodeView) node).backup(directory.resolve("backup-" + start), line -> {}); // takes a checkpoint
+                ((NodeAdmin) node).backup(directory.resolve("backup-" + start), line -> {}); // takes a checkpoint
             }
         }
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
@@ -167,7 +167,7 @@ class NodeStartTest {
     void statusDoesNotBlockWhileForming() {
         try (NGridNode node =
                 NGridNodes.start(alone().peers("127.0.0.1:" + Ports.free(1)[0]).build())) {
-            NodeView view = (NodeView) node;
+            NodeAdmin view = (NodeAdmin) node;
             // statusNow times out after a second. A busy machine may delay some calls that long; waiting for the
             // cluster would delay all of them.
             await().until(() -> {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Ports;
 import java.io.File;
 import java.nio.file.Path;
@@ -31,9 +31,9 @@ class NodeVersionTest {
                 .operationTimeout(Duration.ofMinutes(1))
                 .build();
         try (NGridNode node = NGridNodes.start(config)) {
-            assertThat(((NodeView) node).status().version()).isEqualTo(version);
+            assertThat(((NodeAdmin) node).status().version()).isEqualTo(version);
             node.queue("orders", Codecs.string()).add("ends the provisional state");
-            assertThat(((NodeView) node).statusNow().version()).isEqualTo(version);
+            assertThat(((NodeAdmin) node).statusNow().version()).isEqualTo(version);
         }
     }
 }

@@ -13,7 +13,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.QueueResources;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
@@ -46,7 +46,7 @@ class QueuesMemoryTest {
     }
 
     private static QueueResources resources(NGridNode node) {
-        return ((NodeView) node).statusNow().applied().queueResources();
+        return ((NodeAdmin) node).statusNow().applied().queueResources();
     }
 
     private void offer(DistributedQueue<String> queue, int count) {
@@ -79,7 +79,7 @@ class QueuesMemoryTest {
         Path backup = elsewhere.resolve("backup");
         try (NGridNode node = start("")) {
             offer(node.queue("greedy", Codecs.string()), 3_000);
-            ((NodeView) node).backup(backup, line -> {});
+            ((NodeAdmin) node).backup(backup, line -> {});
             node.deleteQueue("greedy", true);
             node.createQueue(QueueSettings.of("greedy", "string"));
         }
@@ -87,7 +87,7 @@ class QueuesMemoryTest {
             DistributedQueue<String> greedy = node.queue("greedy", Codecs.string());
             assertThat(greedy.size()).isZero();
 
-            assertThatThrownBy(() -> ((NodeView) node).restore(backup, Selection.ALL, true, line -> {}))
+            assertThatThrownBy(() -> ((NodeAdmin) node).restore(backup, Selection.ALL, true, line -> {}))
                     .hasMessageContainingAll("greedy", "memory");
 
             assertThat(greedy.size()).isZero();
@@ -124,11 +124,11 @@ class QueuesMemoryTest {
     void backupThatFitsASmallBudgetIsRestored(@TempDir Path elsewhere) throws InterruptedException {
         try (NGridNode node = start("512K")) {
             addDeadLetters(node, 2_000);
-            ((NodeView) node).backup(elsewhere.resolve("backup"), line -> {});
+            ((NodeAdmin) node).backup(elsewhere.resolve("backup"), line -> {});
             DistributedQueue<String> letters = node.queue("greedy.dlq", Codecs.string());
             letters.clear();
 
-            ((NodeView) node).restore(elsewhere.resolve("backup"), Selection.ALL, false, line -> {});
+            ((NodeAdmin) node).restore(elsewhere.resolve("backup"), Selection.ALL, false, line -> {});
 
             assertThat(letters.size()).isEqualTo(2_000);
         }

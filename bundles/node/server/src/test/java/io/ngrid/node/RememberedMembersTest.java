@@ -8,9 +8,9 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.SetupProblem;
 import io.ngrid.testkit.MembershipChanges;
 import io.ngrid.testkit.TestCluster;
@@ -161,8 +161,8 @@ class RememberedMembersTest {
         return new NodeId("node-" + number);
     }
 
-    private NodeView view(int number) {
-        return (NodeView) nodes.node(number);
+    private NodeAdmin view(int number) {
+        return (NodeAdmin) nodes.node(number);
     }
 
     private DistributedQueue<String> queue(int number) {

@@ -13,7 +13,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -232,7 +232,7 @@ class RestoredClusterTest {
                 .until(() -> listed.stream()
                         .allMatch(node -> node.canServe() && node.members().size() == 3));
         assertThat(listed)
-                .extracting(node -> ((NodeView) node).status().clusterId())
+                .extracting(node -> ((NodeAdmin) node).status().clusterId())
                 .containsOnly(view(1).status().clusterId());
     }
 
@@ -264,8 +264,8 @@ class RestoredClusterTest {
         }
     }
 
-    private NodeView view(int number) {
-        return (NodeView) nodes.node(number);
+    private NodeAdmin view(int number) {
+        return (NodeAdmin) nodes.node(number);
     }
 
     private DistributedQueue<String> payments(int number) {

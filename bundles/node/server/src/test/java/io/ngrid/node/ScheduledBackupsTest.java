@@ -17,6 +17,7 @@ import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.Backup;
 import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Group;
@@ -24,7 +25,6 @@ import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.NodeReport;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.storage.backup.Manifest;
 import io.ngrid.storage.file.NioDisk;
@@ -428,8 +428,8 @@ class ScheduledBackupsTest {
         }
     }
 
-    private NodeView view(int number) {
-        return (NodeView) cluster.node(number);
+    private NodeAdmin view(int number) {
+        return (NodeAdmin) cluster.node(number);
     }
 
     private static ConditionFactory eventually() {

@@ -12,7 +12,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.SingletonRegistration;
 import io.ngrid.node.client.ListenerHost;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.OverdueSingleton;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -88,7 +88,7 @@ class SingletonsTest {
             SingletonRegistration first = cluster.node(2).singleton("job", LONG, a);
             HeldLock ofA = a.starts.take();
             cluster.node(1).singleton("job", LONG, b);
-            ((NodeView) cluster.node(3)).transferLeadership(cluster.node(2).id());
+            ((NodeAdmin) cluster.node(3)).transferLeadership(cluster.node(2).id());
 
             a.onStop = () -> events.add(
                     "write " + cluster.node(2).atomically(ofA.holding()).status());
@@ -206,7 +206,7 @@ class SingletonsTest {
     /** Returns an instance whose runs end for a reason that does not cost it its turn. */
     private Instance losingItsLock(String name, NGridNode node) {
         Instance instance = new Instance(name);
-        instance.onStart = () -> ((NodeView) node).breakLock("job", instance.lock.token());
+        instance.onStart = () -> ((NodeAdmin) node).breakLock("job", instance.lock.token());
         return instance;
     }
 
@@ -279,7 +279,7 @@ class SingletonsTest {
                 case BUNDLE_STOPPED -> ((ListenerHost) node).closeLocks("shop");
                 case NODE_CLOSED -> node.close();
                 case LOCK_CLOSED -> lock.close();
-                case LOCK_BROKEN -> ((NodeView) node).breakLock("job", lock.token());
+                case LOCK_BROKEN -> ((NodeAdmin) node).breakLock("job", lock.token());
                 case START_FAILED -> {}
             }
 
@@ -298,7 +298,7 @@ class SingletonsTest {
         CompletableFuture<Boolean> finish = new CompletableFuture<>();
         try (TestCluster cluster = cluster(3)) {
             ListenerHost host = (ListenerHost) cluster.node(1);
-            NodeView peer = (NodeView) cluster.node(2);
+            NodeAdmin peer = (NodeAdmin) cluster.node(2);
             Instance a = new Instance("a");
             Instance b = new Instance("b");
             a.onStop = finish::join;
@@ -319,7 +319,7 @@ class SingletonsTest {
         }
     }
 
-    private static List<String> overdue(NodeView view) {
+    private static List<String> overdue(NodeAdmin view) {
         return view.reports().stream()
                 .flatMap(report -> report.overdueSingletons().stream())
                 .map(OverdueSingleton::name)
@@ -338,7 +338,7 @@ class SingletonsTest {
             registration.close();
 
             await().atMost(Timeouts.HANG)
-                    .until(() -> overdue((NodeView) cluster.node(1)).contains("job"));
+                    .until(() -> overdue((NodeAdmin) cluster.node(1)).contains("job"));
             assertThat(cluster.node(1).lock("job").tryAcquire()).isEmpty();
             finish.complete(true);
             cluster.node(1).lock("job").acquire().close();
@@ -380,7 +380,7 @@ class SingletonsTest {
             node.singleton("job", LONG, b);
             registration.close();
 
-            ((NodeView) node).breakLock("job", lock.token());
+            ((NodeAdmin) node).breakLock("job", lock.token());
 
             assertThat(b.starts.take().token()).isGreaterThan(lock.token());
             assertThat(lock.isHeld()).isFalse();

@@ -14,8 +14,8 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -36,7 +36,7 @@ class StateDivergenceTest {
     private final FaultyNodes starter = new FaultyNodes();
 
     private static NodeStatus status(NGridNode node) {
-        return ((NodeView) node).status();
+        return ((NodeAdmin) node).status();
     }
 
     private static DistributedMap<String, String> map(NGridNode node) {

@@ -14,7 +14,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.management.ManagementFactory;
@@ -102,7 +102,7 @@ class StepCostsTest {
 
     @Test
     void handOverWithinANodeTakesAboutOneFsync() {
-        NodeView view = (NodeView) start(1);
+        NodeAdmin view = (NodeAdmin) start(1);
         DistributedLock lock = cluster.node(1).lock("job");
 
         // The release waits for the attempt for only 1 ms, which a busy machine exceeds in some runs.

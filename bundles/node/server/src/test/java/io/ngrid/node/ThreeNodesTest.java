@@ -14,10 +14,10 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -207,7 +207,7 @@ class ThreeNodesTest {
             } else {
                 nodes.node(i % 3 + 1).changeQueue(settings);
             }
-            NodeView view = (NodeView) nodes.node(i / 3 % 3 + 1);
+            NodeAdmin view = (NodeAdmin) nodes.node(i / 3 % 3 + 1);
             long startNanos = System.nanoTime();
             NodeStatus status = view.statusNow();
             if (System.nanoTime() - startNanos
@@ -228,7 +228,7 @@ class ThreeNodesTest {
     }
 
     private static NodeStatus status(int node) {
-        return ((NodeView) nodes.node(node)).status();
+        return ((NodeAdmin) nodes.node(node)).status();
     }
 
     @Test
@@ -308,7 +308,7 @@ class ThreeNodesTest {
         }
         long before = indexOfAnOffer();
         for (int node = 1; node <= 3; node++) {
-            NGridNode managed = ((NodeView) nodes.node(node)).managedNode();
+            NGridNode managed = ((NodeAdmin) nodes.node(node)).managedNode();
             DistributedQueue<byte[]> queue = managed.queue(QueueSettings.of("looked-at", "string"), Codecs.bytes());
             DistributedMap<byte[], byte[]> entries = managed.map(settings, Codecs.bytes(), Codecs.bytes());
             assertThat(queue.browse(0, 10)).hasSize(3);
@@ -325,7 +325,7 @@ class ThreeNodesTest {
         DistributedQueue<String> end = queue(1, "end");
         assertThat(end.offer("x")).isTrue();
         long size = end.sizeAsLong();
-        NodeView view = (NodeView) nodes.node(1);
+        NodeAdmin view = (NodeAdmin) nodes.node(1);
         await().atMost(Timeouts.HANG)
                 .until(() -> view.status().queues().stream()
                         .anyMatch(queue -> queue.name().equals("end") && queue.size() == size));
@@ -337,7 +337,7 @@ class ThreeNodesTest {
         DistributedQueue<String> queue = queue(1, "verified");
         for (int node = 1; node <= 3; node++) {
             assertThat(queue.offer("x")).isTrue();
-            StorageReport report = ((NodeView) nodes.node(node)).verify();
+            StorageReport report = ((NodeAdmin) nodes.node(node)).verify();
             assertThat(report.summary()).startsWith("verify: OK files=");
             assertThat(report.files().stream().map(FileCheck::content)).contains("identity", "epoch and vote", "log");
         }

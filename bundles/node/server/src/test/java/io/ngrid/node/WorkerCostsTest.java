@@ -17,7 +17,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.management.ManagementFactory;
@@ -71,7 +71,7 @@ class WorkerCostsTest {
     private double fsyncsEach(
             DistributedQueue<String> queue, int count, ConsumerSettings settings, QueueListener<String> listener) {
         queue.offerAll(elements(count));
-        NodeView leader = (NodeView) cluster.all().get(cluster.all().size() - 1);
+        NodeAdmin leader = (NodeAdmin) cluster.all().get(cluster.all().size() - 1);
         long before = leader.statusNow().disk().fsyncs();
         try (QueueConsumer worker = queue.consume(settings, listener)) {
             handled.acquireUninterruptibly(count);

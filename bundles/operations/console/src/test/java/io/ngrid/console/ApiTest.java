@@ -17,8 +17,8 @@ import io.ngrid.api.Printable;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TemporaryQueue;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.FakeTlsGateway;
 import io.ngrid.testkit.Timeouts;
@@ -433,7 +433,7 @@ class ApiTest {
         result("queue/purge", "queue=audited");
         Actor script = new Actor("script", Actor.Channel.HTTP);
         IntStream.range(0, 1_000)
-                .forEach(i -> ((NodeView) console.node).audit(script, "queue-offer", "audited", true, "offered"));
+                .forEach(i -> ((NodeAdmin) console.node).audit(script, "queue-offer", "audited", true, "offered"));
 
         assertThat(console.get("events", "filter=Audited+purge").ok().findValuesAsText("user"))
                 .containsExactly("admin");
@@ -492,7 +492,7 @@ class ApiTest {
 
     @Test
     void listsHeldLocksWithTheirExactTokens() throws InterruptedException {
-        ((NodeView) console.node).raiseTokens(1L << 53);
+        ((NodeAdmin) console.node).raiseTokens(1L << 53);
         try (HeldLock lock = console.node.lock("report", LONG).acquire()) {
             await().untilAsserted(() -> {
                 JsonNode page = console.get("locks", "filter=REP&sort=node").ok();

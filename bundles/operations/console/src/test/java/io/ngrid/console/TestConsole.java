@@ -14,8 +14,8 @@ import io.ngrid.management.operations.Container;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.settings.RefusedFiles.Refusal;
-import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -49,7 +49,7 @@ final class TestConsole implements AutoCloseable {
 
     TestConsole(NGridConfig config) {
         node = NGridNodes.start(config);
-        service = new ManagementService((NodeView) node, new Container() {
+        service = new ManagementService((NodeAdmin) node, new Container() {
             @Override
             public List<Refusal> refusals() {
                 // Each computation asks for the refused files, and so does the node for its report.

@@ -24,9 +24,8 @@ import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
-import io.ngrid.spi.view.Schedules;
 import io.ngrid.testkit.FakeGateway;
 import io.ngrid.testkit.FakeTlsGateway;
 import io.ngrid.testkit.OpensslFiles;
@@ -92,7 +91,7 @@ class MetricsServletTest {
         String series = "ngrid_schedule_last_run_timestamp_seconds{schedule=\"leap\"} ";
         awaitSeries(series + "0.0");
 
-        Instant run = ((Schedules.Host) node).schedules().runNow("leap");
+        Instant run = ((NodeAdmin) node).schedules().runNow("leap");
 
         awaitSeries(series + (run.toEpochMilli() / 1e3));
     }
@@ -122,7 +121,7 @@ class MetricsServletTest {
     @ParameterizedTest
     @EnumSource(names = {"DEGRADED", "REFUSED"})
     void nodeThatARestartDoesNotRepairIsLiveAndHidesTheReason(NodeState state) {
-        NodeView node = (NodeView) cluster(1).start(1);
+        NodeAdmin node = (NodeAdmin) cluster(1).start(1);
         NodeStatus real = node.status();
         NodeStatus failed = RecordBuilder.from(real)
                 .with("state", state)
@@ -130,7 +129,7 @@ class MetricsServletTest {
                 .with("leader", null)
                 .build();
         management = new ManagementService(Exchange.proxy(
-                NodeView.class,
+                NodeAdmin.class,
                 (self, call, arguments) -> call.getName().equals("status") ? failed : call.invoke(node, arguments)));
         servlet.management = management;
         assertThat(get("/live").status).isEqualTo(200);
@@ -323,7 +322,7 @@ class MetricsServletTest {
         await().atMost(LONG).until(first::canServe);
         first.queue("orders", Codecs.string()).put("a");
         first.map("prices", Codecs.string(), Codecs.string()).put("a", "1");
-        ((NodeView) first).backup(directory.resolve("backup"), progress -> {}); // writes a checkpoint
+        ((NodeAdmin) first).backup(directory.resolve("backup"), progress -> {}); // writes a checkpoint
         first.close();
         second.close();
 
@@ -337,9 +336,9 @@ class MetricsServletTest {
     @Test
     void transfersAreLeaderChangesButNotUnplannedElections() {
         cluster(2);
-        List<NodeView> views = List.of((NodeView) nodes.start(1), (NodeView) nodes.start(2));
+        List<NodeAdmin> views = List.of((NodeAdmin) nodes.start(1), (NodeAdmin) nodes.start(2));
         await().atMost(LONG).until(() -> nodes.all().stream().allMatch(NGridNode::canServe));
-        List<NodeStatus> before = views.stream().map(NodeView::statusNow).toList();
+        List<NodeStatus> before = views.stream().map(NodeAdmin::statusNow).toList();
         int leader = before.get(0).state() == NodeState.LEADER ? 0 : 1;
         views.get(leader).transferLeadership(null);
         for (int i = 0; i < 2; i++) {
@@ -429,7 +428,7 @@ class MetricsServletTest {
     }
 
     private NGridNode watch(NGridNode node) {
-        management = new ManagementService((NodeView) node);
+        management = new ManagementService((NodeAdmin) node);
         servlet.management = management;
         return node;
     }

@@ -19,7 +19,7 @@ import io.ngrid.management.service.FastMonitoring;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import java.io.ByteArrayOutputStream;
@@ -200,7 +200,7 @@ class PlantedConditionsTest {
 
     private void watch(NGridNode started) {
         node = started;
-        monitoring = FastMonitoring.of((NodeView) started);
+        monitoring = FastMonitoring.of((NodeAdmin) started);
     }
 
     private DistributedQueue<String> queue(String name) {

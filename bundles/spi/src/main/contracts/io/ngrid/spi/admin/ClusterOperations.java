@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Operations on the node and the cluster. Those that return a string describe their result. See {@link io.ngrid.spi.view.NodeView} for details. */
+/** Operations on the node and the cluster. Those that return a string describe their result. See {@link NodeAdmin} for details. */
 public interface ClusterOperations {
     /** Verifies this node's files. */
     StorageReport verify();
@@ -42,7 +42,7 @@ public interface ClusterOperations {
     /** Recovers from quorum loss on this node; a dry run unless {@code confirmed}. */
     String forceRecover(boolean confirmed);
 
-    /** See {@link io.ngrid.spi.view.NodeView#deleteKeptFiles}. */
+    /** See {@link NodeAdmin#deleteKeptFiles}. */
     String deleteKeptFiles(String directory);
     /** Writes a backup on this node. */
     String backup(Path directory, Consumer<String> progress);

@@ -17,7 +17,7 @@ import java.util.Optional;
 public interface Monitoring {
     /** The latest published status. */
     NodeStatus status();
-    /** See {@link io.ngrid.spi.view.NodeView#statusNow}. Later calls of the other methods are at least as recent. */
+    /** See {@link NodeAdmin#statusNow}. Later calls of the other methods are at least as recent. */
     NodeStatus statusNow();
     /**
      * See {@link io.ngrid.spi.view.NodeView#figures}.
@@ -38,7 +38,7 @@ public interface Monitoring {
     HealthCheck mayStop();
 
     /**
-     * See {@link io.ngrid.spi.view.NodeView#olderNodes}.
+     * See {@link NodeAdmin#olderNodes}.
      *
      * @since 1.11
      */

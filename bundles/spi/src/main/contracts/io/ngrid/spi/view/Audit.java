@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /** Runs the changes of one actor, and records each with its result. */
 public record Audit(Sink sink, Actor actor) {
-    /** Receives the events; see {@link NodeView#audit}. */
+    /** Receives the events. */
     @FunctionalInterface
     public interface Sink {
         /** Records one change. */

@@ -3,7 +3,7 @@ package io.ngrid.spi.view;
 import java.util.Locale;
 
 /**
- * The measurements of a node that are not components of {@link NodeStatus}. Later releases add constants here, and leave that record as it is.
+ * The measurements of a node that applications can read. Later releases may add constants.
  *
  * @see NodeView#figures
  * @since 1.11

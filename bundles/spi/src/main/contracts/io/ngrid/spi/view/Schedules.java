@@ -11,17 +11,6 @@ public interface Schedules {
     /** The map in which the cluster stores the state of all schedules. */
     String MAP = "ngrid.schedules";
 
-    /** Implemented by every {@link NodeView} that NGrid provides. */
-    interface Host {
-        /** Returns the schedules. It does not block. */
-        Schedules schedules();
-
-        /** Returns whether this node can decode a value of {@link #MAP}. */
-        default boolean canReadSchedule(String name, byte[] state) {
-            return true;
-        }
-    }
-
     /** Lists the schedules in this node's replica by name. It does not block. */
     List<ScheduleView> list();
 

@@ -9,7 +9,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.NGridNode;
 import io.ngrid.json.JsonCodecs;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +93,7 @@ class DataSectionsTest {
     }
 
     private long acknowledgedInvoices() {
-        return ((NodeView) node)
+        return ((NodeAdmin) node)
                 .statusNow()
                 .queue("invoices")
                 .orElseThrow()

@@ -45,7 +45,11 @@ final class Endpoints implements AutoCloseable {
             };
             AmqpConfig.Builder config = AmqpConfig.builder().port(0).authenticator(counting);
             if (certificate != null) {
-                config.tlsCertificate(certificate.keyStore()).tlsPasswordFile(certificate.passwordFile());
+                config.settings(Map.of(
+                        "tls.certificate",
+                        certificate.keyStore().toString(),
+                        "tls.password.file",
+                        certificate.passwordFile().toString()));
             }
             servers.add(AmqpServers.start(node, config.build()));
         }

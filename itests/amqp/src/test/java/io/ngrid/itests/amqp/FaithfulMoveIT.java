@@ -288,7 +288,7 @@ class FaithfulMoveIT {
         AmqpConfig config = AmqpConfig.builder()
                 .port(0)
                 .authenticator(Endpoints.LOGIN)
-                .deduplicateByMessageId(true)
+                .settings(Map.of("deduplicate.by.message.id", "true"))
                 .build();
         try (AmqpServer server = AmqpServers.start(cluster.node(), config)) {
             killBetweenTheCommits(own(broker).to(server.port()));

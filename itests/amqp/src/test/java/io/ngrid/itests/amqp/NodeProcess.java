@@ -9,7 +9,7 @@ import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class NodeProcess {
     }
 
     private static String temporaryQueues(NGridNode node) {
-        return ((NodeView) node)
+        return ((NodeAdmin) node)
                 .status().temporaryQueues().stream()
                         .map(each -> each.queue().name())
                         .collect(joining(" "));

@@ -34,7 +34,6 @@ class SpringClientIdTest {
                 AmqpServer server = AmqpServers.start(
                         node,
                         AmqpConfig.builder()
-                                .host("127.0.0.1")
                                 .port(0)
                                 .authenticator(Authenticator.of("app", "secret", "admin"))
                                 .build())) {

@@ -6,15 +6,16 @@ import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.view.NodeReport;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -36,7 +37,7 @@ record TlsPort(int number, Supplier<String> refusals, LongSupplier expiryMillis,
                 .tlsTrusted(files.resolve("trusted"))
                 .tlsPasswordFile(files.resolve("password"))
                 .build());
-        NodeView view = (NodeView) node;
+        NodeAdmin view = (NodeAdmin) node;
         return new TlsPort(
                 port,
                 () -> String.join("; ", view.refusedFiles()),
@@ -50,11 +51,15 @@ record TlsPort(int number, Supplier<String> refusals, LongSupplier expiryMillis,
         AmqpConfig.Builder config = AmqpConfig.builder()
                 .port(0)
                 .authenticator(Endpoints.LOGIN)
-                .tlsCertificate(files.resolve("certificate"))
-                .tlsKey(files.resolve("key"))
-                .tlsPasswordFile(files.resolve("password"));
+                .settings(Map.of(
+                        "tls.certificate",
+                        files.resolve("certificate").toString(),
+                        "tls.key",
+                        files.resolve("key").toString(),
+                        "tls.password.file",
+                        files.resolve("password").toString()));
         if (clientCertificates) {
-            config.tlsTrusted(files.resolve("trusted"));
+            config.settings(Map.of("tls.trusted", files.resolve("trusted").toString()));
         }
         NGridNode node = NGridNodes.start(node(files, Ports.free(1)[0]).build());
         AmqpServer server = AmqpServers.start(node, config.build());

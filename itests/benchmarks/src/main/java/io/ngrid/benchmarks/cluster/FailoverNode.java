@@ -5,8 +5,8 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus.AppliedView;
-import io.ngrid.spi.view.NodeView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -71,7 +71,7 @@ public final class FailoverNode {
                             ? node.leader().map(Object::toString).orElse(NONE)
                             : NONE;
                 default -> {
-                    AppliedView applied = ((NodeView) node).status().applied();
+                    AppliedView applied = ((NodeAdmin) node).status().applied();
                     yield applied.index() + " " + applied.hash();
                 }
             });

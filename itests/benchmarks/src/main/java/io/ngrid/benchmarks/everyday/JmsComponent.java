@@ -4,7 +4,7 @@ import io.ngrid.benchmarks.cluster.CommandLoop;
 import io.ngrid.benchmarks.processes.node.Command;
 import io.ngrid.benchmarks.processes.node.LogCounts;
 import io.ngrid.benchmarks.processes.node.NodeMonitor;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import jakarta.jms.ConnectionFactory;
 import java.util.UUID;
 import org.osgi.framework.BundleContext;
@@ -14,12 +14,12 @@ import org.osgi.framework.ServiceRegistration;
 public final class JmsComponent {
     private final String id = UUID.randomUUID().toString();
     private final ConnectionFactory factory;
-    private final NodeView node;
+    private final NodeAdmin node;
     private final NodeMonitor monitor;
     private final ServiceRegistration<?> commands;
 
     /** Called by Declarative Services. */
-    public JmsComponent(BundleContext context, ConnectionFactory factory, NodeView node) {
+    public JmsComponent(BundleContext context, ConnectionFactory factory, NodeAdmin node) {
         this.factory = factory;
         this.node = node;
         monitor = new NodeMonitor(node);

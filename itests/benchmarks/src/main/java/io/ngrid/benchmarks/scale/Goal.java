@@ -9,7 +9,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.benchmarks.LoadGenerator;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -174,7 +174,7 @@ public enum Goal {
 
     private static long elements(NGridNode node) {
         node.queue(QUEUE, Codecs.string()).sizeAsLong(); // returns once the node has applied its whole log
-        return ((NodeView) node)
+        return ((NodeAdmin) node)
                 .statusNow().queues().stream()
                         .mapToLong(queue -> queue.size() + queue.deliveries().delayed())
                         .sum();

@@ -6,13 +6,13 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -138,13 +138,13 @@ public final class NodeMain {
     }
 
     private String applied(long index) {
-        var _ = ((NodeView) node()).statusNow(); // publishes a status that includes the caller's reads
+        var _ = ((NodeAdmin) node()).statusNow(); // publishes a status that includes the caller's reads
         NodeStatus status = await(now -> now.leader() != null && now.applied().index() >= index);
         return status.applied().index() + " " + status.applied().hash() + " " + status.storageId();
     }
 
     private void verify() {
-        for (FileCheck file : ((NodeView) node()).verify().files()) {
+        for (FileCheck file : ((NodeAdmin) node()).verify().files()) {
             if (file.verdict() == FileCheck.Verdict.CORRUPT) {
                 Output.send("failed CORRUPT " + file);
             }
@@ -154,7 +154,7 @@ public final class NodeMain {
     /** Polls, because no listener reports indexes. The controlling process enforces the timeout. */
     private NodeStatus await(Predicate<NodeStatus> condition) {
         while (true) {
-            NodeStatus status = ((NodeView) node()).status();
+            NodeStatus status = ((NodeAdmin) node()).status();
             if (condition.test(status)) {
                 return status;
             }

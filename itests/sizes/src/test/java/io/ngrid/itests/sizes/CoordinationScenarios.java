@@ -28,6 +28,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Schedule;
 import io.ngrid.api.ScheduleRegistration;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Schedules;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -175,7 +176,7 @@ final class CoordinationScenarios {
         AtomicPart tooMany = queue.offering(Blob.EMPTY, headers.withHeader("further", ""));
         assertRefused(() -> step.node.schedule(Schedule.of(step.name(MAX_NAME), cron, ZoneOffset.UTC), tooMany));
         Blob largest = step.inputs.blob(MAX_SCHEDULED_BYTES);
-        Schedules schedules = ((Schedules.Host) step.node).schedules();
+        Schedules schedules = ((NodeAdmin) step.node).schedules();
         for (AtomicPart offer : List.of(queue.offering(largest), queue.offering(Blob.EMPTY, headers))) {
             String name = Inputs.padded(step.name(MAX_NAME), MAX_NAME);
             try (ScheduleRegistration registration =

@@ -34,8 +34,8 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.node.NGridBackups;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -138,7 +138,7 @@ final class NodeScenarios {
 
     /** Restores a queue and a map from a backup, or imports them from its export. */
     static void backup(Step step) throws IOException {
-        NodeView view = step.view();
+        NodeAdmin view = step.view();
         DistributedQueue<Blob> queue = step.queue();
         DistributedMap<Blob, Blob> map = step.map();
         Blob withOptions = step.inputs.blob(OptionScenarios.room(OptionScenarios.LARGEST));

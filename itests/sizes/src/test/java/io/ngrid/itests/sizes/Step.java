@@ -12,7 +12,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -79,8 +79,8 @@ final class Step {
         cluster.restartAsLeader(bystander);
     }
 
-    NodeView view() {
-        return (NodeView) node;
+    NodeAdmin view() {
+        return (NodeAdmin) node;
     }
 
     /** Returns an unused name. */

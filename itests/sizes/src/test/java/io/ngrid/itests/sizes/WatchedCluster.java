@@ -12,7 +12,7 @@ import io.ngrid.api.Handback;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testlog.LogCapture;
 import java.nio.file.Path;
@@ -57,14 +57,14 @@ final class WatchedCluster implements AutoCloseable {
     void restartAsLeader(NGridNode follower) {
         NGridNode restarted = nodes.start(nodes.all().indexOf(follower) + 1);
         awaitReplicas();
-        ((NodeView) restarted).transferLeadership(restarted.id());
+        ((NodeAdmin) restarted).transferLeadership(restarted.id());
         nodes.awaitReady();
     }
 
     /** Writes until the leader has compacted its current log, so that a stopped follower needs a snapshot. */
     void compactLog() {
         NGridNode leader = leader();
-        NodeView view = (NodeView) leader;
+        NodeAdmin view = (NodeAdmin) leader;
         DistributedQueue<Blob> filler = leader.queue("filler", Blob.CODEC);
         filler.clear();
         long end = view.statusNow().log().lastIndex();

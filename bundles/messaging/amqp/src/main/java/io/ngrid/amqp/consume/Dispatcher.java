@@ -9,6 +9,7 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.link.ServerTime;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.NGridException;
 import io.ngrid.runtime.WorkerDelivery;
@@ -115,7 +116,8 @@ final class Dispatcher {
         this.settler = settler;
         this.paused = paused;
         this.textAsData = !client.dialect().isJms()
-                && Addresses.covers(client.config().textAsData(), Addresses.toAddress(feed.address()));
+                && Addresses.covers(
+                        client.config().get(AmqpSettings.TEXT_AS_DATA), Addresses.toAddress(feed.address()));
         this.window = new PrefetchWindow(
                 client.loop(link),
                 client.dialect(),
@@ -234,7 +236,7 @@ final class Dispatcher {
             // A drain must see the messages that acknowledgements have freed in their groups.
             CompletableFuture<?> earlier = link.isDraining() ? settler.all() : settler.returns();
             reading = earlier.isDone() ? startRead(follows, busy) : earlier;
-            var _ = reading.whenComplete((ignored, failure) -> wake());
+            var _ = reading.whenComplete((_, failure) -> wake());
         }
     }
 
@@ -338,7 +340,7 @@ final class Dispatcher {
                                 return failure == null ? DONE : failed(failure);
                             }
                             Future<?> pause = client.loop().schedule(PrefetchWindow.BUSY, () -> endYield(ended));
-                            return ended.whenComplete((ignored, never) -> pause.cancel(false));
+                            return ended.whenComplete((_, never) -> pause.cancel(false));
                         },
                         client.loop())
                 .thenCompose(next -> next)
@@ -416,7 +418,7 @@ final class Dispatcher {
         problem = String.valueOf(cause.getMessage());
         CompletableFuture<@Nullable Void> pause = new CompletableFuture<>();
         var _ = client.loop().schedule(RETRY, () -> pause.complete(null));
-        return feed.verify().exceptionallyCompose(Dispatcher::onlyRefusal).thenCompose(ignored -> pause);
+        return feed.verify().exceptionallyCompose(Dispatcher::onlyRefusal).thenCompose(_ -> pause);
     }
 
     private static <T> CompletableFuture<T> onlyRefusal(Throwable failure) {
@@ -522,6 +524,6 @@ final class Dispatcher {
         cancelDrainTimeout();
         cancelCreditTimeout();
         outbox.close();
-        return reading.handle((ignored, failure) -> true);
+        return reading.handle((_, failure) -> true);
     }
 }

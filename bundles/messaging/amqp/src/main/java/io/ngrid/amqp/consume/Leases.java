@@ -3,6 +3,7 @@ package io.ngrid.amqp.consume;
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.NodeAccess;
 import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +43,7 @@ final class Leases implements PrefetchWindow.Held {
     private final Feed feed;
     private final String holder;
     private final Runnable onRevoked;
-    private final Set<Lease> held = new LinkedHashSet<>();
+    private final SequencedSet<Lease> held = new LinkedHashSet<>();
 
     /** The valid leases of each group by sequence. The groups are in the order in which they were last followed. */
     private final Map<String, NavigableMap<Long, Lease>> groups = new LinkedHashMap<>();
@@ -116,7 +118,7 @@ final class Leases implements PrefetchWindow.Held {
             untakenBytes -= lease.taken ? 0 : lease.size;
         }
         if (!held.isEmpty()) { // a client is taken to work on its oldest message, and to have prefetched the others
-            held.iterator().next().delivery.reportHolder(holder, true);
+            held.getFirst().delivery.reportHolder(holder, true);
         }
         leaveGroup(lease);
         if (closed && held.isEmpty()) {
@@ -240,7 +242,7 @@ final class Leases implements PrefetchWindow.Held {
     }
 
     static Duration duration(Client client) {
-        return Collections.min(List.of(client.config().lease(), MAX_LEASE));
+        return Collections.min(List.of(client.config().get(AmqpSettings.LEASE), MAX_LEASE));
     }
 
     int size() {
@@ -294,7 +296,7 @@ final class Leases implements PrefetchWindow.Held {
         var _ = timer.renew(
                         client.loop().nanoTime(),
                         () -> grid.renew(node -> extend(node, all)).thenAcceptAsync(this::renewed, client.loop()))
-                .whenCompleteAsync((ignored, failure) -> scheduleRenewal(), client.loop());
+                .whenCompleteAsync((_, failure) -> scheduleRenewal(), client.loop());
         scheduleRenewal();
     }
 

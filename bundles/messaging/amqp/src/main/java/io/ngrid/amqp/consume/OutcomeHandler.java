@@ -3,6 +3,7 @@ package io.ngrid.amqp.consume;
 import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.End;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.amqp.transaction.Work;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.spi.Backoff;
@@ -141,7 +142,7 @@ final class OutcomeHandler {
             rollback = answer;
             client.loop().execute(() -> {
                 rollback = null;
-                var _ = backOff().whenComplete((ignored, failure) -> answer.complete(null));
+                var _ = backOff().whenComplete((_, failure) -> answer.complete(null));
             });
         }
         return rollback;
@@ -186,7 +187,7 @@ final class OutcomeHandler {
         rolledBack.clear();
         onResume.run();
         CompletableFuture<@Nullable Void> ended = paused;
-        return settler.all().whenComplete((ignored, failure) -> ended.complete(null));
+        return settler.all().whenComplete((_, failure) -> ended.complete(null));
     }
 
     /** Returns whether the consumer must get nothing new, because rolled-back messages come first. */
@@ -226,13 +227,14 @@ final class OutcomeHandler {
         DeliverySettings queue = feed.deliveries();
         if (attempt <= 1) {
             return Objects.requireNonNullElse(
-                    Settings.REDELIVERY_DELAY_FIRST.get(queue), client.config().redeliveryDelayFirst());
+                    Settings.REDELIVERY_DELAY_FIRST.get(queue),
+                    client.config().get(AmqpSettings.REDELIVERY_DELAY_FIRST));
         }
         Duration first = Objects.requireNonNullElse(
-                queue.redeliveryDelay(), client.config().redeliveryDelay());
+                queue.redeliveryDelay(), client.config().get(AmqpSettings.REDELIVERY_DELAY));
         Duration max = Objects.requireNonNullElse(
                 queue.redeliveryDelayMax(),
-                Collections.max(List.of(first, client.config().redeliveryDelayMax())));
+                Collections.max(List.of(first, client.config().get(AmqpSettings.REDELIVERY_DELAY_MAX))));
         return Backoff.doubled(Collections.min(List.of(first, max)), attempt - 2, max);
     }
 

@@ -4,6 +4,7 @@ import io.ngrid.amqp.destination.Feed;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.grid.NodeAccess;
 import io.ngrid.amqp.link.Client;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.NodeClosedException;
@@ -239,7 +240,8 @@ final class Settler {
     }
 
     private long oneLeaseFromNow() {
-        return client.loop().nanoTime() + client.config().lease().toNanos();
+        return client.loop().nanoTime()
+                + client.config().get(AmqpSettings.LEASE).toNanos();
     }
 
     private void attempt(List<Decision> batch, long deadline) {

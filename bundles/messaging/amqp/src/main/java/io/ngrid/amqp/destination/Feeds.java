@@ -7,6 +7,7 @@ import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Addresses;
 import io.ngrid.amqp.selector.Selector;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Digests;
@@ -158,7 +159,7 @@ final class Feeds {
                 attach.resources,
                 topic,
                 selector,
-                client.config().subscriberBacklogMax());
+                client.config().get(AmqpSettings.SUBSCRIBER_BACKLOG_MAX));
         CompletableFuture<OwnedTemporary> owned =
                 id == null ? subscription.open() : subscription.share(claim(attach, id, terms), () -> inUse(id, terms));
         return owned.thenCompose(queue -> attach.resources.step(node -> {

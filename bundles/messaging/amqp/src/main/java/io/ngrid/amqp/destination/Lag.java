@@ -3,6 +3,7 @@ package io.ngrid.amqp.destination;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.message.Message;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.spi.gateway.GatewayNode;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -82,7 +83,7 @@ public final class Lag {
 
     /** Returns how many more messages may be prefetched. They count towards the backlog, and must leave half of it for new ones. */
     public int room(long prefetchedBytes) {
-        long room = (client.config().subscriberBacklogMax() / 2 - prefetchedBytes) / size;
+        long room = (client.config().get(AmqpSettings.SUBSCRIBER_BACKLOG_MAX) / 2 - prefetchedBytes) / size;
         return Math.clamp(room, prefetchedBytes == 0 ? 1 : 0, Integer.MAX_VALUE);
     }
 }

@@ -3,6 +3,7 @@ package io.ngrid.amqp.destination;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.message.Message;
 import io.ngrid.amqp.message.Messages;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
@@ -62,7 +63,7 @@ final class ResolvedTarget implements Target {
         Messages.Element element = Messages.toElement(
                 message,
                 codec,
-                !lossless && client.config().deduplicateByMessageId(),
+                !lossless && client.config().get(AmqpSettings.DEDUPLICATE_BY_MESSAGE_ID),
                 isTopic() ? client.containerId() : null);
         OfferOptions options =
                 Messages.withUnprefixedReply(node, message, element.options()).withDuplicateOmitted();

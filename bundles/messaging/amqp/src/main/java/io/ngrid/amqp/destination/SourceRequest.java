@@ -3,6 +3,7 @@ package io.ngrid.amqp.destination;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.selector.Selector;
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ record SourceRequest(
     /** Returns the selector for a subscription. Every node stores it and evaluates it for each publication, so its limits are lower. */
     Selector storedSelector(Client client) {
         String text = selector.text();
-        int max = client.config().selectorLengthMax();
+        int max = client.config().get(AmqpSettings.SELECTOR_LENGTH_MAX);
         if (text.length() > max) {
             throw new Refusal(
                     AmqpError.INVALID_FIELD,

@@ -4,6 +4,7 @@ import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Messages;
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ final class Temporaries {
 
     /** Counts a temporary queue towards the connection's limit until a link ends. */
     void reserve(Attach attach) {
-        int max = client.config().temporaryMax();
+        int max = client.config().get(AmqpSettings.TEMPORARY_MAX);
         if (count.incrementAndGet() > max) {
             count.decrementAndGet();
             throw new Refusal(

@@ -2,6 +2,7 @@ package io.ngrid.amqp.osgi;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway;
 import io.ngrid.spi.gateway.GatewayHealth;
@@ -38,7 +39,8 @@ final class ConfiguredGateway implements ClientGateway, GatewayHealth, PolicyHol
 
     @Override
     public String endpoint() {
-        boolean off = config.filter(applied -> applied.port() == AmqpConfig.OFF).isPresent();
+        boolean off = config.filter(applied -> applied.get(AmqpSettings.PORT) == AmqpConfig.OFF)
+                .isPresent();
         return off ? "" : server.map(AmqpServer::endpoint).orElse("");
     }
 

@@ -4,6 +4,7 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.server.CallerThreads;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import java.net.URI;
@@ -40,7 +41,7 @@ final class LocalLogins implements Function<Set<String>, URI>, BiPredicate<Strin
     @Override
     public boolean test(String user, String password) {
         try {
-            return config.loginCheckInterval().isZero()
+            return config.get(AmqpSettings.LOGIN_CHECK_INTERVAL).isZero()
                     || !config.authenticator().authenticate(user, password).isEmpty();
         } catch (Exception outage) {
             return true;

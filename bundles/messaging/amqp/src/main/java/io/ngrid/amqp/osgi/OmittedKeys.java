@@ -1,6 +1,7 @@
 package io.ngrid.amqp.osgi;
 
 import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.ConfigFile;
@@ -37,13 +38,16 @@ record OmittedKeys(AmqpFile previous, AmqpFile next) {
         AmqpConfig after = next.config();
         String name = key.toLowerCase(Locale.ROOT);
         return switch (name) {
-            case "auto.create" -> when(!before.autoCreate(), "true");
-            case "port" -> when(before.port() == AmqpConfig.OFF, String.valueOf(after.port()));
+            case "auto.create" -> when(!before.get(AmqpSettings.AUTO_CREATE), "true");
+            case "port" ->
+                when(before.get(AmqpSettings.PORT) == AmqpConfig.OFF, String.valueOf(after.get(AmqpSettings.PORT)));
             case "login.check.interval" ->
                 when(
-                        !before.loginCheckInterval().isZero()
-                                && before.loginCheckInterval().compareTo(after.loginCheckInterval()) < 0,
-                        Printable.duration(after.loginCheckInterval()));
+                        !before.get(AmqpSettings.LOGIN_CHECK_INTERVAL).isZero()
+                                && before.get(AmqpSettings.LOGIN_CHECK_INTERVAL)
+                                                .compareTo(after.get(AmqpSettings.LOGIN_CHECK_INTERVAL))
+                                        < 0,
+                        Printable.duration(after.get(AmqpSettings.LOGIN_CHECK_INTERVAL)));
             case "tls.certificate", "tls.trusted", "tls.protocols", "tls.ciphers" ->
                 when(previous.needingRestart().containsKey(name), "");
             default -> Optional.empty();

@@ -4,6 +4,7 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.amqp.server.CallerThreads;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.gateway.GatewayHealth;
@@ -21,7 +22,7 @@ final class PortTrial {
      * @throws ConfigurationException if the server cannot listen, or its certificate has expired
      */
     static void run(AmqpFile file, int heldPort) {
-        int port = file.config().port();
+        int port = file.config().get(AmqpSettings.PORT);
         try (AmqpServer trial = AmqpServers.start(file.withoutUsers(port > 0 && port == heldPort ? 0 : port))) {
             Optional<ConfigurationException> failure = failure(trial, file.config());
             if (failure.isPresent()) {
@@ -39,13 +40,15 @@ final class PortTrial {
 
     /** Returns why a server does not listen although its configuration has a port. */
     static Optional<ConfigurationException> failure(AmqpServer server, AmqpConfig config) {
-        if (config.port() == AmqpConfig.OFF || server.port() >= 0) {
+        if (config.get(AmqpSettings.PORT) == AmqpConfig.OFF || server.port() >= 0) {
             return Optional.empty();
         }
         // The server is closed after this, so its promise to try again does not hold.
         String cause = server.problem().orElse("").replaceFirst(".* keeps trying: ", "");
-        return Optional.of(new ConfigurationException("the server cannot listen on port " + config.port() + " of "
-                + Printable.value(config.host()) + " (" + cause
-                + "); correct host, port or the tls keys, or remove the cause and restart the bundle io.ngrid.amqp"));
+        return Optional.of(
+                new ConfigurationException(
+                        "the server cannot listen on port " + config.get(AmqpSettings.PORT) + " of "
+                                + Printable.value(config.get(AmqpSettings.HOST)) + " (" + cause
+                                + "); correct host, port or the tls keys, or remove the cause and restart the bundle io.ngrid.amqp"));
     }
 }

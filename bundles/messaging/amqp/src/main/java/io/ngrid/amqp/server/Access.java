@@ -6,6 +6,7 @@ import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Permission;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.link.Rights;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.Value;
 import java.util.Arrays;
@@ -39,6 +40,6 @@ record Access(Login login, AmqpConfig config) implements Rights {
 
     @Override
     public boolean autoCreate() {
-        return config.autoCreate();
+        return config.get(AmqpSettings.AUTO_CREATE);
     }
 }

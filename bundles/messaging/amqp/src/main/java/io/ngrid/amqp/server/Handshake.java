@@ -1,6 +1,7 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.login.ShippedLogin;
 import java.net.InetSocketAddress;
@@ -96,7 +97,7 @@ final class Handshake implements FrameReader.Stage {
             ended.complete(null);
             return;
         }
-        Duration limit = server.config().handshakeTimeout();
+        Duration limit = server.config().get(AmqpSettings.HANDSHAKE_TIMEOUT);
         timer = EventLoops.schedule(
                 loop,
                 limit,
@@ -201,7 +202,7 @@ final class Handshake implements FrameReader.Stage {
             answer(SaslCode.OK);
             ServerConnection connection =
                     new ServerConnection(server, channel, reader, address, login.get(), this::end);
-            reader.begin(connection, FrameReader.AMQP, server.config().frameSizeMax());
+            reader.begin(connection, FrameReader.AMQP, server.config().get(AmqpSettings.FRAME_SIZE_MAX));
             var _ = channel.closeFuture().addListener(closed -> end());
             connection.loggedIn();
             reader.resume();

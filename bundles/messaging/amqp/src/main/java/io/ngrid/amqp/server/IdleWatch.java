@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ final class IdleWatch {
     }
 
     void check() {
-        Duration limit = client.config().idleTimeout();
+        Duration limit = client.config().get(AmqpSettings.IDLE_TIMEOUT);
         long untilTimeout = limit.toNanos() - reader.silentNanos();
         if (untilTimeout <= 0 && client.isOpen()) {
             client.abort(new Refusal(

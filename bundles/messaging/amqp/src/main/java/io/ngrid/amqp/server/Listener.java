@@ -1,5 +1,6 @@
 package io.ngrid.amqp.server;
 
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -88,7 +89,7 @@ final class Listener extends ChannelInboundHandlerAdapter {
     }
 
     private void regulate() {
-        boolean full = handshakes.size() >= server.config().handshakesMax();
+        boolean full = handshakes.size() >= server.config().get(AmqpSettings.HANDSHAKES_MAX);
         socket.config().setAutoRead(!full);
         if (full) {
             recheck(RECHECK);
@@ -108,8 +109,8 @@ final class Listener extends ChannelInboundHandlerAdapter {
 
     /** Clients in the backlog have a timeout too, so silent sockets must not keep their places for the whole of it. */
     private void evictSlowHandshakes() {
-        if (handshakes.size() >= server.config().handshakesMax()) {
-            long patience = server.config().handshakeTimeout().toNanos() / 4;
+        if (handshakes.size() >= server.config().get(AmqpSettings.HANDSHAKES_MAX)) {
+            long patience = server.config().get(AmqpSettings.HANDSHAKE_TIMEOUT).toNanos() / 4;
             handshakes.keySet().stream()
                     .takeWhile(handshake -> handshake.ageNanos() > patience)
                     .forEach(slow -> cancel(slow, "its handshake is slow, and handshakes.max has been reached"));

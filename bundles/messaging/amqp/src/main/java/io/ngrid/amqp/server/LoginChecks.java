@@ -1,6 +1,7 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Printable;
 import java.time.Duration;
 import java.util.HashSet;
@@ -33,15 +34,15 @@ final class LoginChecks implements Runnable {
 
     /** The time between two runs. */
     Duration tick() {
-        Duration interval = server.config().loginCheckInterval();
+        Duration interval = server.config().get(AmqpSettings.LOGIN_CHECK_INTERVAL);
         return interval.compareTo(MAX_TICK) < 0 ? interval : MAX_TICK;
     }
 
     @Override
     public void run() {
         long now = System.nanoTime();
-        boolean isRound =
-                now - lastRound >= server.config().loginCheckInterval().toNanos();
+        boolean isRound = now - lastRound
+                >= server.config().get(AmqpSettings.LOGIN_CHECK_INTERVAL).toNanos();
         lastRound = isRound ? now : lastRound;
         Set<Login> suspects = refused;
         refused = new HashSet<>();

@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.util.Arrays;
 import java.util.Map;
 import org.apache.qpid.protonj2.engine.Connection;
@@ -27,10 +28,10 @@ final class Opening {
         AmqpConfig config = server.config();
         connection
                 .setContainerId(server.containerId())
-                .setMaxFrameSize(config.frameSizeMax())
-                .setChannelMax(config.sessionsMax() - 1)
+                .setMaxFrameSize(config.get(AmqpSettings.FRAME_SIZE_MAX))
+                .setChannelMax(config.get(AmqpSettings.SESSIONS_MAX) - 1)
                 // The specification asks for half of the real timeout, which leaves time for delays.
-                .setIdleTimeout(config.idleTimeout().toMillis() / 2)
+                .setIdleTimeout(config.get(AmqpSettings.IDLE_TIMEOUT).toMillis() / 2)
                 .setProperties(Map.of(PRODUCT, "NGrid"))
                 .setOfferedCapabilities(
                         SOLE_CONNECTION,

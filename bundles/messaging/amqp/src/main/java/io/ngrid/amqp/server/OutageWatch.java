@@ -1,6 +1,7 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,7 @@ final class OutageWatch implements Runnable {
 
     @Override
     public void run() {
-        Duration limit = server.config().outageTimeout();
+        Duration limit = server.config().get(AmqpSettings.OUTAGE_TIMEOUT);
         if (limit.isZero() || server.backend().canServe()) {
             lastServing = System.nanoTime();
             server.endOutage();

@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Printable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,7 +39,8 @@ final class PublicPort {
     }
 
     String endpoint() {
-        return NetUtil.toSocketAddressString(config.host(), port > 0 ? port : config.port());
+        return NetUtil.toSocketAddressString(
+                config.get(AmqpSettings.HOST), port > 0 ? port : config.get(AmqpSettings.PORT));
     }
 
     Optional<String> problem() {
@@ -66,7 +68,7 @@ final class PublicPort {
         try {
             if (tls != null) {
                 tls.loader().refresh();
-            } else if (config.tlsCertificate().isPresent()) {
+            } else if (config.get(AmqpSettings.TLS_CERTIFICATE).isPresent()) {
                 tls = ServerTls.load(config);
             }
             if (listener == null) {
@@ -90,11 +92,11 @@ final class PublicPort {
     }
 
     private InetSocketAddress resolve() throws IOException {
-        InetAddress address = InetAddress.getByName(config.host());
-        if (!address.isLoopbackAddress() && tls == null && !config.insecure()) {
+        InetAddress address = InetAddress.getByName(config.get(AmqpSettings.HOST));
+        if (!address.isLoopbackAddress() && tls == null && !config.get(AmqpSettings.INSECURE)) {
             throw new IOException("an address beyond loopback requires tls.certificate, or insecure = true");
         }
-        return new InetSocketAddress(address, config.port());
+        return new InetSocketAddress(address, config.get(AmqpSettings.PORT));
     }
 
     synchronized void close() {

@@ -3,6 +3,7 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.LocalLogin;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.NGridException;
@@ -43,7 +44,7 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
     private RunningServer(AmqpConfig config, Backend backend) {
         context = new ServerContext(config, backend);
         users = new UserRealm(config, context.events().loginFailures(), threads.factory("login"));
-        publicPort = config.port() == AmqpConfig.OFF ? null : new PublicPort(context, loops, users);
+        publicPort = config.get(AmqpSettings.PORT) == AmqpConfig.OFF ? null : new PublicPort(context, loops, users);
     }
 
     static RunningServer start(AmqpConfig config, Backend backend) {
@@ -54,7 +55,7 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
             server.maintenance.repeat(MAINTENANCE_INTERVAL.toNanos(), port::maintain);
             server.maintenance.repeat(MAINTENANCE_INTERVAL.toNanos(), new OutageWatch(server.context));
         }
-        if (!config.loginCheckInterval().isZero()) {
+        if (!config.get(AmqpSettings.LOGIN_CHECK_INTERVAL).isZero()) {
             LoginChecks checks = new LoginChecks(server.context, server.users);
             server.loginChecks.repeat(checks.tick().toNanos(), checks);
         }
@@ -138,7 +139,8 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
 
     @Override
     public boolean isTls() {
-        return publicPort != null && context.config().tlsCertificate().isPresent();
+        return publicPort != null
+                && context.config().get(AmqpSettings.TLS_CERTIFICATE).isPresent();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ngrid.amqp.link.Dialect;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.Loop;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.gateway.Policies;
@@ -126,7 +127,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
         }
         handshakeDone.run();
         view.show(null);
-        Keepalive.start(channel, config().idleTimeout());
+        Keepalive.start(channel, config().get(AmqpSettings.IDLE_TIMEOUT));
     }
 
     @Override
@@ -189,7 +190,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
         if (isOpen() && !budget.mayRead(link.isWithinMessage())) {
             reader.pause();
             Future<?> timer = loop.schedule(
-                    config().idleTimeout(),
+                    config().get(AmqpSettings.IDLE_TIMEOUT),
                     () -> abort(new Refusal(
                             AmqpError.RESOURCE_LIMIT_EXCEEDED,
                             "The server has had no memory for this connection's messages during idle.timeout: consume"

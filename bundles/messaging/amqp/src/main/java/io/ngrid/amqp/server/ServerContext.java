@@ -3,6 +3,7 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.LocalLogin;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
@@ -131,7 +132,7 @@ final class ServerContext {
             if (reason != null) {
                 throw new Refusal(ConnectionError.CONNECTION_FORCED, reason);
             }
-            if (limited >= config.connectionsMax()) {
+            if (limited >= config.get(AmqpSettings.CONNECTIONS_MAX)) {
                 throw new Refusal(
                         AmqpError.RESOURCE_LIMIT_EXCEEDED,
                         "The server has reached connections.max (" + limited + "): reuse connections, or raise it");

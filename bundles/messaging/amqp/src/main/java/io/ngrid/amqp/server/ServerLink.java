@@ -3,6 +3,7 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ClientLink;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -43,11 +44,11 @@ final class ServerLink {
         this.link = link;
         this.unsettled = unsettled;
         loop = connection.newLoop(this::failed);
-        assembler = new TransferAssembler(connection.config().messageSizeMax(), connection.budget());
+        assembler = new TransferAssembler(connection.config().get(AmqpSettings.MESSAGE_SIZE_MAX), connection.budget());
         link.getAttachments().set(ServerLink.class.getName(), this);
         if (link instanceof Receiver receiver) {
             coordinator = receiver.getRemoteTarget() instanceof Coordinator;
-            receiver.setMaxMessageSize(UnsignedLong.valueOf(connection.config().messageSizeMax()));
+            receiver.setMaxMessageSize(UnsignedLong.valueOf(connection.config().get(AmqpSettings.MESSAGE_SIZE_MAX)));
             receiver.deliveryReadHandler(delivery -> loop.run(() -> read(delivery)));
         }
     }

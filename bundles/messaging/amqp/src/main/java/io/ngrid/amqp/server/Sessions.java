@@ -3,6 +3,7 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.link.End;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.Printable;
 import java.util.HashMap;
@@ -127,8 +128,9 @@ final class Sessions implements EngineHandler {
     }
 
     private void begin(Begin begin, int channel, Runnable engine) {
-        if (channel >= config.sessionsMax() || byChannel.size() + unansweredEnds >= config.sessionsMax()) {
-            throw limit("sessions.max", config.sessionsMax(), "sessions");
+        if (channel >= config.get(AmqpSettings.SESSIONS_MAX)
+                || byChannel.size() + unansweredEnds >= config.get(AmqpSettings.SESSIONS_MAX)) {
+            throw limit("sessions.max", config.get(AmqpSettings.SESSIONS_MAX), "sessions");
         }
         if (begin.hasRemoteChannel() || byChannel.putIfAbsent(channel, new SessionLinks()) != null) {
             throw violation("The client has begun a session on channel " + channel + " twice");
@@ -164,8 +166,8 @@ final class Sessions implements EngineHandler {
     }
 
     private void attach(Attach attach, SessionLinks session, Runnable engine) {
-        if (links.size() >= config.linksMax() + REFUSED_LINKS_MAX) {
-            throw limit("links.max", config.linksMax(), "links");
+        if (links.size() >= config.get(AmqpSettings.LINKS_MAX) + REFUSED_LINKS_MAX) {
+            throw limit("links.max", config.get(AmqpSettings.LINKS_MAX), "links");
         }
         if (session.byHandle.containsKey(attach.getHandle())) {
             throw new Refusal(SessionError.HANDLE_IN_USE, "The link handle " + attach.getHandle() + " is in use");
@@ -189,8 +191,8 @@ final class Sessions implements EngineHandler {
         session.byHandle.put(attach.getHandle(), link);
         session.byName.put(name, link);
         links.add(link);
-        if (links.size() > config.linksMax()) {
-            link.refuse(limit("links.max", config.linksMax(), "links"));
+        if (links.size() > config.get(AmqpSettings.LINKS_MAX)) {
+            link.refuse(limit("links.max", config.get(AmqpSettings.LINKS_MAX), "links"));
         } else if (previous == null) {
             link.attach(connection.service());
         } else {

@@ -2,6 +2,7 @@ package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Authenticator;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.NGridException;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,12 @@ final class UserRealm implements Realm {
         this.failures = failures;
         this.config = config;
         pool = new ThreadPoolExecutor(
-                THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(config.handshakesMax()), threads);
+                THREADS,
+                THREADS,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(config.get(AmqpSettings.HANDSHAKES_MAX)),
+                threads);
         pool.allowCoreThreadTimeOut(true);
     }
 
@@ -66,7 +72,7 @@ final class UserRealm implements Realm {
             throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<Optional<Login>> result = login(user, password);
         try {
-            return result.get(config.handshakeTimeout().toNanos(), TimeUnit.NANOSECONDS);
+            return result.get(config.get(AmqpSettings.HANDSHAKE_TIMEOUT).toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             failures.checked(new TimeoutException("the realm has not answered within handshake.timeout"));
             throw e;

@@ -3,6 +3,7 @@ package io.ngrid.amqp.transaction;
 import io.ngrid.amqp.grid.Grid;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.ClientGateway;
 import io.ngrid.api.NGridNode;
@@ -94,7 +95,7 @@ public final class Transaction {
         } else if (bytes > Step.MAX_BYTES) {
             fail("Its messages have more than 8 MiB. Commit more often.");
         } else if (timeout == null && message != null) { // only sent messages occupy memory
-            Duration limit = client.config().transactionTimeout();
+            Duration limit = client.config().get(AmqpSettings.TRANSACTION_TIMEOUT);
             timeout = client.loop()
                     .schedule(
                             limit,
@@ -180,7 +181,8 @@ public final class Transaction {
         }
         committing = true;
         cancelTimeout();
-        Duration wait = Collections.min(List.of(MAX_COMMIT_WAIT, client.config().transactionTimeout()));
+        Duration wait =
+                Collections.min(List.of(MAX_COMMIT_WAIT, client.config().get(AmqpSettings.TRANSACTION_TIMEOUT)));
         long deadline = System.nanoTime() + wait.toNanos();
         CompletableFuture<?> prepared = all(Work::prepared);
         if (!prepared.isDone()) {
@@ -193,7 +195,7 @@ public final class Transaction {
         }
         var _ = CompletableFuture.anyOf(prepared, failed)
                 .whenCompleteAsync(
-                        (ignored, error) -> {
+                        (_, error) -> {
                             cancelTimeout();
                             if (failure != null) {
                                 abort(failure);
@@ -252,19 +254,17 @@ public final class Transaction {
     }
 
     private void attempted(Step.Outcome result, long deadline) {
-        if (result instanceof Step.Blocked blocked) {
-            await(blocked, deadline);
-        } else if (result instanceof Step.Refused refused) {
-            retryOrAbort(refused.reason(), deadline);
-        } else if (result instanceof Step.Repeated) {
-            abort("Its client has been told that it did not commit.", Work.Cause.OBSTACLE);
-        } else if (result instanceof Step.Unknown unknown) {
-            client.abort(unknown.reason());
-            cause = Work.Cause.OBSTACLE;
-            // If the step was committed, its deliveries are stale, and returning them has no effect.
-            var _ = undo().whenCompleteAsync((ignored, error) -> outcome.complete(unknown.reason()), client.loop());
-        } else {
-            finish(ClientGateway.Counter.COMMITS, release(Work::committed), null);
+        switch (result) {
+            case Step.Committed _ -> finish(ClientGateway.Counter.COMMITS, release(Work::committed), null);
+            case Step.Blocked blocked -> await(blocked, deadline);
+            case Step.Refused(Refusal reason) -> retryOrAbort(reason, deadline);
+            case Step.Repeated _ -> abort("Its client has been told that it did not commit.", Work.Cause.OBSTACLE);
+            case Step.Unknown(Refusal reason) -> {
+                client.abort(reason);
+                cause = Work.Cause.OBSTACLE;
+                // If the step was committed, its deliveries are stale, and returning them has no effect.
+                var _ = undo().whenCompleteAsync((_, _) -> outcome.complete(reason), client.loop());
+            }
         }
     }
 
@@ -323,7 +323,7 @@ public final class Transaction {
     private void finish(ClientGateway.Counter counter, CompletableFuture<?> effects, @Nullable Refusal result) {
         committing = true; // so that it is finished only once
         client.count(counter, 1);
-        var _ = effects.whenCompleteAsync((ignored, error) -> outcome.complete(result), client.loop());
+        var _ = effects.whenCompleteAsync((_, error) -> outcome.complete(result), client.loop());
     }
 
     private CompletableFuture<?> release(Function<Work, CompletableFuture<?>> end) {

@@ -5,6 +5,7 @@ import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.Dialect;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.amqp.settings.AmqpSettings;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -63,7 +64,7 @@ public final class Transactions {
 
     void declare(Binary id) {
         // Qpid JMS declares the next transaction of a session before the previous one is answered.
-        int max = client.config().transactionsMax();
+        int max = client.config().get(AmqpSettings.TRANSACTIONS_MAX);
         if (open.size() >= max || unfinished >= 2 * max) {
             throw new Refusal(
                     AmqpError.RESOURCE_LIMIT_EXCEEDED,

@@ -12,6 +12,7 @@ import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -51,10 +52,15 @@ final class Host {
     private AmqpServer startServer() {
         AmqpConfig settings = AmqpCluster.config()
                 .port(port)
-                .lease(timing.lease())
-                .idleTimeout(IDLE_TIMEOUT)
-                .redeliveryDelay(Cluster.REDELIVERY_DELAY)
-                .transactionTimeout(Cluster.TRANSACTION_TIMEOUT)
+                .settings(Map.of(
+                        "lease",
+                        timing.lease().toMillis() + "ms",
+                        "idle.timeout",
+                        IDLE_TIMEOUT.toMillis() + "ms",
+                        "redelivery.delay",
+                        Cluster.REDELIVERY_DELAY.toMillis() + "ms",
+                        "transaction.timeout",
+                        Cluster.TRANSACTION_TIMEOUT.toMillis() + "ms"))
                 .build();
         return AmqpServers.start(node, settings);
     }

@@ -10,9 +10,9 @@ import io.ngrid.amqp.link.Dialect;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.message.Message;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.qpid.protonj2.buffer.ProtonBuffer;
 import org.apache.qpid.protonj2.engine.Attachments;
 import org.apache.qpid.protonj2.engine.OutgoingDelivery;
@@ -25,7 +25,7 @@ import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 final class ScriptedClient {
     static final AmqpConfig CONFIG = AmqpConfig.builder()
             .port(AmqpConfig.OFF)
-            .lease(Duration.ofSeconds(10))
+            .settings(Map.of("lease", "10s"))
             .build();
 
     private static final int SECTION_HEADER_BYTES = 8;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.amqp.VirtualLoop;
 import io.ngrid.amqp.consume.Settler.Result;
 import io.ngrid.amqp.grid.Grid;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
@@ -166,7 +167,7 @@ class SettlerTest {
 
     @Test
     void retriesLastForTheConnectionAndOneMoreLease() {
-        long retriesPerLease = ScriptedClient.CONFIG.lease().toMillis() / RETRY_MILLIS;
+        long retriesPerLease = ScriptedClient.CONFIG.get(AmqpSettings.LEASE).toMillis() / RETRY_MILLIS;
         var ack = settler.ack(lease(1));
         LongStream.range(0, 3 * retriesPerLease).forEach(i -> failAndRetry(UNANSWERED));
         client.open = false;

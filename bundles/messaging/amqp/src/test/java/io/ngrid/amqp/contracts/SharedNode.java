@@ -4,7 +4,6 @@ import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.api.Durability;
 import jakarta.jms.ConnectionFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -19,7 +18,7 @@ final class SharedNode implements AutoCloseable {
         cluster = AmqpCluster.start(
                 directory,
                 1,
-                server -> server.redeliveryDelay(Duration.ofMillis(5)).redeliveryDelayMax(Duration.ofMillis(20)),
+                server -> server.settings(Map.of("redelivery.delay", "5ms", "redelivery.delay.max", "20ms")),
                 node -> node.durability(Durability.OS));
     }
 

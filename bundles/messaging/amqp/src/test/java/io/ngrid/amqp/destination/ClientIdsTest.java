@@ -16,8 +16,8 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -88,7 +88,7 @@ class ClientIdsTest extends ClientsOnThreeNodes {
 
     @Test
     void aClientRegainsItsIdFromAHalfOpenConnection() throws Exception {
-        AmqpServer first = extraServer(node(0), config -> config.idleTimeout(Duration.ofSeconds(3)));
+        AmqpServer first = extraServer(node(0), config -> config.settings(Map.of("idle.timeout", "3s")));
         try (HalfOpenRelay relay = new HalfOpenRelay(first.port())) {
             Connection connection = connect(
                     "failover:(amqp://127.0.0.1:" + relay.port() + "," + url(server(1))

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +66,7 @@ abstract class ClientsOnThreeNodes {
     }
 
     AmqpServer extraServer(NGridNode node, Consumer<AmqpConfig.Builder> settings) {
-        AmqpConfig.Builder config = AmqpCluster.config().outageTimeout(Duration.ZERO);
+        AmqpConfig.Builder config = AmqpCluster.config().settings(Map.of("outage.timeout", "0"));
         settings.accept(config);
         AmqpServer server = AmqpServers.start(node, config.build());
         extraServers.add(server);

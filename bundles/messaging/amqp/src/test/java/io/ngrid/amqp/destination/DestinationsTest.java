@@ -25,6 +25,7 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,8 @@ class DestinationsTest extends ClientsOnThreeNodes {
     @Test
     void oversizedMessageLeavesTheProducerUsableAndFailsItsTransaction() throws Exception {
         String url = "amqp://127.0.0.1:"
-                + extraServer(node(1), config -> config.messageSizeMax(100_000)).port();
+                + extraServer(node(1), config -> config.settings(Map.of("message.size.max", "100000")))
+                        .port();
         Session session = connect(url, "admin", null).createSession();
         MessageProducer producer = session.createProducer(session.createQueue("sizes"));
         String large = "x".repeat(500_000);
@@ -279,7 +281,10 @@ class DestinationsTest extends ClientsOnThreeNodes {
 
     @Test
     void limitsTheTemporaryDestinationsOfAConnection() throws Exception {
-        Session session = connect(url(extraServer(node(0), config -> config.temporaryMax(2))), "admin", null)
+        Session session = connect(
+                        url(extraServer(node(0), config -> config.settings(Map.of("temporary.max", "2")))),
+                        "admin",
+                        null)
                 .createSession();
         TemporaryQueue first = session.createTemporaryQueue();
         session.createConsumer(session.createTopic("limited"));

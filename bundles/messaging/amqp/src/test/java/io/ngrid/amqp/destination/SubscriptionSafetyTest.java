@@ -19,8 +19,8 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.gateway.GatewayHost;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.MessageConsumer;
@@ -84,7 +84,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
                 node(2).queue(before, new RawCodec(before.codec())).consume(ConsumerSettings.DEFAULT, element -> {});
         try (worker) {
             await().atMost(PATIENCE)
-                    .until(() -> ((NodeView) node(0))
+                    .until(() -> ((NodeAdmin) node(0))
                             .reports().stream()
                                     .filter(report -> report.ageMillis() > 0) // its own lists the closed client
                                     .flatMap(report -> report.consumers().stream())
@@ -193,7 +193,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         Session ann = connect(url(server), "ann", null).createSession();
         ann.createSharedDurableConsumer(new JmsTopic("news"), "all").close();
         node(0).topic("news", Codecs.string()).publish("saved");
-        NodeView view = (NodeView) node(0);
+        NodeAdmin view = (NodeAdmin) node(0);
         view.backup(directory.resolve("backup"), line -> {});
         view.restore(directory.resolve("backup"), new Selection("topic:news", null, "monday"), false, line -> {});
 
@@ -221,7 +221,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         {"queue":"old.client","codec":"string","topic":"old","filter":"selector(TRUE)"}
         {"queue":"old.worker","codec":"string","topic":"old"}
         """);
-        ((NodeView) node(0)).importLines(export, false, line -> {});
+        ((NodeAdmin) node(0)).importLines(export, false, line -> {});
         AmqpServer server = extraServer(node(1), config -> config.role("reader", Permission.CONSUME, "old"));
         Session session = connect(url(server), "reader", null).createSession();
 
@@ -240,7 +240,7 @@ class SubscriptionSafetyTest extends ClientsOnThreeNodes {
         session.unsubscribe("trail");
 
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(((NodeView) node(2)).events())
+                .untilAsserted(() -> assertThat(((NodeAdmin) node(2)).events())
                         .filteredOn(event -> event.target().startsWith("audited"))
                         .extracting(event ->
                                 event.user() + " " + event.channel() + " " + event.action() + " " + event.target())

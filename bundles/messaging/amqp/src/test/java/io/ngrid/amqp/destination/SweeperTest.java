@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.amqp.AmqpCluster;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testlog.LogCapture;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
@@ -22,7 +22,7 @@ class SweeperTest {
                 Session session = connection.createSession();
                 session.createDurableSubscriber(session.createTopic("news"), "eu", "region = 'eu'", false);
             }
-            NodeView view = (NodeView) cluster.node(1);
+            NodeAdmin view = (NodeAdmin) cluster.node(1);
             await().until(() ->
                     view.locks().stream().anyMatch(lock -> lock.name().equals("ngrid.amqp.sweeper")));
 

@@ -12,7 +12,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.FaultProxy;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -64,7 +64,7 @@ class ConsumingTest extends LinksFixture {
         queue.addAll(numbers(0, 3));
         Receiver receiver = receiver(name);
         List<Delivery> held = List.of(pull(receiver), pull(receiver), pull(receiver));
-        NodeView view = (NodeView) cluster.node(1);
+        NodeAdmin view = (NodeAdmin) cluster.node(1);
         assertThat(view.holders(cluster.node(1).id().value(), name, List.of(1L, 2L, 3L))
                         .values())
                 .hasSize(3)

@@ -35,7 +35,6 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +61,7 @@ class FactoryTest extends LinksFixture {
         return AmqpCluster.start(
                 directory,
                 1,
-                server -> server.redeliveryDelay(Duration.ofMillis(5)).redeliveryDelayMax(Duration.ofMillis(20)));
+                server -> server.settings(Map.of("redelivery.delay", "5ms", "redelivery.delay.max", "20ms")));
     }
 
     private Session open(int mode, String... options) throws JMSException {
@@ -161,7 +160,7 @@ class FactoryTest extends LinksFixture {
     @Test
     void aFailedCommitKeepsTheOrderAndAFullTargetCostsNoAttempt(@TempDir Path directory) throws Exception {
         try (AmqpCluster hasty =
-                AmqpCluster.start(directory, 1, server -> server.transactionTimeout(Duration.ofMillis(500)))) {
+                AmqpCluster.start(directory, 1, server -> server.settings(Map.of("transaction.timeout", "500ms")))) {
             hasty.node(1)
                     .createQueue(QueueSettings.of(name, "string").with(DeliverySettings.UNSET.withMaxDeliveries(2)));
             hasty.node(1).createQueue(QueueSettings.of("full", "string").withCapacity(1));

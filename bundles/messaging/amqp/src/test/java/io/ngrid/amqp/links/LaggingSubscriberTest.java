@@ -15,6 +15,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +26,7 @@ class LaggingSubscriberTest extends LinksFixture {
 
     @Override
     AmqpCluster start(Path directory) {
-        return AmqpCluster.start(directory, 1, server -> server.subscriberBacklogMax(1 << 20));
+        return AmqpCluster.start(directory, 1, server -> server.settings(Map.of("subscriber.backlog.max", "1M")));
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -639,7 +639,7 @@ class LimitedConsumersTest extends LinksFixture {
         long[] last = {0};
         await().during(QUIET).until(() -> {
             long before = last[0];
-            last[0] = ((NodeView) cluster.node(3)).status().log().lastIndex();
+            last[0] = ((NodeAdmin) cluster.node(3)).status().log().lastIndex();
             return last[0] == before;
         });
     }

@@ -9,8 +9,8 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.Handback;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -41,7 +42,7 @@ class LinksOnThreeNodesTest extends LinksFixture {
         return AmqpCluster.start(
                 directory,
                 3,
-                server -> server.lease(LEASE),
+                server -> server.settings(Map.of("lease", LEASE.toMillis() + "ms")),
                 node -> node.electionTimeout(Timeouts.SHORT_ELECTION).handback(Handback.OFF));
     }
 
@@ -97,7 +98,7 @@ class LinksOnThreeNodesTest extends LinksFixture {
     }
 
     private long waiters(int node) {
-        return ((NodeView) cluster.node(node))
+        return ((NodeAdmin) cluster.node(node))
                 .statusNow().queues().stream()
                         .filter(view -> view.name().equals(name))
                         .mapToLong(NodeStatus.QueueView::waiters)

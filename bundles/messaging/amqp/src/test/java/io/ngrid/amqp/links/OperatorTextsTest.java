@@ -11,6 +11,7 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.SearchFormat;
@@ -19,7 +20,6 @@ import io.ngrid.spi.admin.SearchOperations.Cause;
 import io.ngrid.spi.admin.SearchOperations.Query;
 import io.ngrid.spi.gateway.Subscription;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
@@ -47,7 +47,7 @@ class OperatorTextsTest extends LinksFixture {
     void holderNamesAConnectionThatCommandsAccept() throws Exception {
         queue().offer("held");
         assertThat(receiver().addCredit(1).receive(HANG, TimeUnit.MILLISECONDS)).isNotNull();
-        NodeView view = (NodeView) cluster.node(1);
+        NodeAdmin view = (NodeAdmin) cluster.node(1);
         try (ManagementService service = new ManagementService(view)) {
             service.addGateway(cluster.server(1), "");
             String id = await().until(() -> service.connections(OPERATOR).list("", name), all -> !all.isEmpty())
@@ -77,7 +77,7 @@ class OperatorTextsTest extends LinksFixture {
         }
         await().until(() -> queue.deadLetters(0, 10).size() == descriptions.size());
 
-        try (ManagementService service = new ManagementService((NodeView) cluster.node(1))) {
+        try (ManagementService service = new ManagementService((NodeAdmin) cluster.node(1))) {
             SearchOperations searches = service.searches(OPERATOR);
             String id =
                     searches.start(new Query(name, Set.of(), "", Set.of(), "")).id();
@@ -107,7 +107,7 @@ class OperatorTextsTest extends LinksFixture {
                 .send(org.apache.qpid.protonj2.client.Message.create("plain"))
                 .awaitAccepted();
 
-        try (ManagementService service = new ManagementService((NodeView) cluster.node(1))) {
+        try (ManagementService service = new ManagementService((NodeAdmin) cluster.node(1))) {
             List<ElementView> elements = service.queues(OPERATOR)
                     .elements(name, ElementState.READY, 0, 9)
                     .elements();
@@ -124,7 +124,7 @@ class OperatorTextsTest extends LinksFixture {
         Session session = session("jms.clientID=shop%2F1");
         session.createConsumer(session.createQueue("orders/eu"));
         session.createDurableConsumer(session.createTopic("bk/news"), "all.of\nit");
-        NodeView view = (NodeView) cluster.node(1);
+        NodeAdmin view = (NodeAdmin) cluster.node(1);
         view.statusNow();
 
         try (ManagementService service = new ManagementService(view)) {
@@ -150,7 +150,7 @@ class OperatorTextsTest extends LinksFixture {
         receiver().addCredit(5);
         awaitInFlight(queue, 5);
 
-        try (ManagementService service = new ManagementService((NodeView) cluster.node(1))) {
+        try (ManagementService service = new ManagementService((NodeAdmin) cluster.node(1))) {
             QueueOperations queues = service.queues(OPERATOR);
             assertThat(queues.pause(name).text()).startsWith("paused; consumers already hold 5 elements");
             assertThat(queues.deleteElement(name, 7).text()).isEqualTo("deleted");

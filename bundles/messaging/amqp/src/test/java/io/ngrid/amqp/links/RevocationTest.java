@@ -14,6 +14,7 @@ import jakarta.jms.Session;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RevocationTest extends LinksFixture {
     @Override
     AmqpCluster start(Path directory) {
-        return AmqpCluster.start(directory, 1, server -> server.lease(Duration.ofSeconds(3)));
+        return AmqpCluster.start(directory, 1, server -> server.settings(Map.of("lease", "3s")));
     }
 
     @ParameterizedTest

@@ -13,8 +13,8 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -46,7 +46,7 @@ class RoundTripsTest extends LinksFixture {
     }
 
     private NodeStatus status() {
-        return ((NodeView) cluster.node(1)).statusNow();
+        return ((NodeAdmin) cluster.node(1)).statusNow();
     }
 
     private void awaitWaiter() {

@@ -52,7 +52,8 @@ class TransactedSendsTest extends LinksFixture {
 
     @Override
     AmqpCluster start(Path directory) {
-        return AmqpCluster.start(directory, 1, server -> server.messageSizeMax(MAX_SIZE));
+        return AmqpCluster.start(
+                directory, 1, server -> server.settings(Map.of("message.size.max", String.valueOf(MAX_SIZE))));
     }
 
     @BeforeEach

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransactionsTest extends LinksFixture {
     @Override
     AmqpCluster start(Path directory) {
-        return AmqpCluster.start(directory, 1, server -> server.transactionsMax(3));
+        return AmqpCluster.start(directory, 1, server -> server.settings(Map.of("transactions.max", "3")));
     }
 
     private Session transacted(String... options) throws JMSException {
@@ -204,7 +204,7 @@ class TransactionsTest extends LinksFixture {
     @Test
     void aTransactionAndTheWaitOfItsCommitTimeOut(@TempDir Path directory) throws Exception {
         try (AmqpCluster hasty =
-                AmqpCluster.start(directory, 1, server -> server.transactionTimeout(Duration.ofMillis(200)))) {
+                AmqpCluster.start(directory, 1, server -> server.settings(Map.of("transaction.timeout", "200ms")))) {
             DistributedQueue<String> queue = hasty.node(1).queue(name, Codecs.string());
             queue.add("a");
             Session session = hasty.jms(1, NO_PREFETCH).createSession(Session.SESSION_TRANSACTED);
@@ -228,7 +228,7 @@ class TransactionsTest extends LinksFixture {
     void aTransactionThatHasTimedOutCostsItsMessagesOneAttempt(boolean ngridFactory, @TempDir Path directory)
             throws Exception {
         try (AmqpCluster hasty =
-                AmqpCluster.start(directory, 1, server -> server.transactionTimeout(Duration.ofMillis(200)))) {
+                AmqpCluster.start(directory, 1, server -> server.settings(Map.of("transaction.timeout", "200ms")))) {
             hasty.node(1)
                     .createQueue(QueueSettings.of(name, "string").with(DeliverySettings.UNSET.withMaxDeliveries(2)));
             DistributedQueue<String> queue = hasty.node(1).queue(name, Codecs.string());
@@ -276,7 +276,7 @@ class TransactionsTest extends LinksFixture {
     @Test
     void aTransactionThatHasOnlyReceivedDoesNotTimeOut(@TempDir Path directory) throws Exception {
         try (AmqpCluster hasty =
-                AmqpCluster.start(directory, 1, server -> server.transactionTimeout(Duration.ofMillis(200)))) {
+                AmqpCluster.start(directory, 1, server -> server.settings(Map.of("transaction.timeout", "200ms")))) {
             DistributedQueue<String> queue = hasty.node(1).queue(name, Codecs.string());
             queue.addAll(List.of("job", "other"));
             Session job = hasty.jms(1, NO_PREFETCH).createSession(Session.SESSION_TRANSACTED);

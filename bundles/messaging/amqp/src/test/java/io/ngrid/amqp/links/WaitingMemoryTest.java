@@ -10,7 +10,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -59,7 +60,10 @@ class WaitingMemoryTest extends LinksFixture {
     @Override
     AmqpCluster start(Path directory) {
         return AmqpCluster.start(
-                directory, 1, server -> server.messageSizeMax(MIB).bufferMax(BUFFER));
+                directory,
+                1,
+                server -> server.settings(
+                        Map.of("message.size.max", String.valueOf(MIB), "buffer.max", String.valueOf(BUFFER))));
     }
 
     @AfterEach
@@ -263,7 +267,7 @@ class WaitingMemoryTest extends LinksFixture {
     }
 
     private void awaitWaiters(String queue, int count) {
-        await().until(() -> ((NodeView) cluster.node(1))
+        await().until(() -> ((NodeAdmin) cluster.node(1))
                 .statusNow().queues().stream().anyMatch(view -> view.name().equals(queue) && view.waiters() == count));
     }
 

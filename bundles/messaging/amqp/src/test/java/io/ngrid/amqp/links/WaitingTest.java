@@ -6,7 +6,7 @@ import io.ngrid.amqp.AmqpCluster;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.TopicSettings;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -180,7 +180,7 @@ class WaitingTest extends LinksFixture {
         long[] last = {0};
         await().during(time).until(() -> {
             long before = last[0];
-            last[0] = ((NodeView) cluster.node(3)).status().log().lastIndex();
+            last[0] = ((NodeAdmin) cluster.node(3)).status().log().lastIndex();
             return last[0] == before;
         });
     }
@@ -190,7 +190,7 @@ class WaitingTest extends LinksFixture {
     }
 
     private long waiters(int node, String queue) {
-        return ((NodeView) cluster.node(node))
+        return ((NodeAdmin) cluster.node(node))
                 .statusNow().queues().stream()
                         .filter(view -> view.name().equals(queue))
                         .mapToLong(view -> view.waiters())

@@ -23,7 +23,6 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,8 +56,7 @@ class ChangedAccessTest {
                 directory,
                 1,
                 config -> shop(config, "orders", "invoices")
-                        .loginCheckInterval(Duration.ofMillis(20))
-                        .handshakeTimeout(Duration.ofSeconds(3))
+                        .settings(Map.of("login.check.interval", "20ms", "handshake.timeout", "3s"))
                         .authenticator((user, password) -> {
                             checks.incrementAndGet();
                             if (realmHangs) {

@@ -11,7 +11,6 @@ import io.ngrid.api.ClientLink;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -168,7 +167,7 @@ class ConnectionTest extends ScriptedServer {
 
     @Test
     void sendsHeartbeatsAndEndsASilentClientButNotOneThatSendsHeartbeats() throws IOException {
-        start(config -> config.idleTimeout(Duration.ofSeconds(2)));
+        start(config -> config.settings(Map.of("idle.timeout", "2s")));
         RawClient alive = socket().login();
         alive.send(RawClient.openFrame().setIdleTimeout(100), RawClient.beginFrame());
         alive.skipTo(Begin.class);

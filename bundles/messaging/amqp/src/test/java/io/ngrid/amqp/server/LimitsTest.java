@@ -38,7 +38,8 @@ import shaded.io.ngrid.amqp.netty.channel.socket.nio.NioSocketChannel;
 class LimitsTest extends ScriptedServer {
     @Test
     void announcesItsLimitsAndCapabilities() throws IOException {
-        start(config -> config.frameSizeMax(8_192).sessionsMax(7).messageSizeMax(5_000));
+        start(config ->
+                config.settings(Map.of("frame.size.max", "8192", "sessions.max", "7", "message.size.max", "5000")));
         RawClient client = socket().login();
         client.send(RawClient.openFrame(), RawClient.beginFrame());
         Open open = client.expect(Open.class);
@@ -56,7 +57,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void refusesALargeFrameByItsHeader() throws IOException {
-        start(config -> config.frameSizeMax(4_096));
+        start(config -> config.settings(Map.of("frame.size.max", "4096")));
         RawClient client = connect();
         client.producer(0, "a");
         Transfer transfer = client.delivery(0);
@@ -96,7 +97,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void endsOnlyTheLinkOfAMessageThatGrowsTooLarge() throws IOException {
-        start(config -> config.messageSizeMax(10_000));
+        start(config -> config.settings(Map.of("message.size.max", "10000")));
         RawClient client = connect();
         client.producer(0, "a");
         client.message(0, 10_000, true);
@@ -142,7 +143,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void limitsSessions() throws IOException {
-        start(config -> config.sessionsMax(1));
+        start(config -> config.settings(Map.of("sessions.max", "1")));
         RawClient client = connect();
         client.send(new End(), RawClient.beginFrame());
         client.skipTo(Begin.class);
@@ -154,7 +155,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void limitsLinksAndEndsAClientThatIgnoresTheRefusals() throws IOException {
-        start(config -> config.linksMax(2));
+        start(config -> config.settings(Map.of("links.max", "2")));
         RawClient client = connect();
         client.producer(0, "a");
         client.producer(1, "b");
@@ -172,7 +173,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void limitsConnections() throws IOException {
-        start(config -> config.connectionsMax(1));
+        start(config -> config.settings(Map.of("connections.max", "1")));
         RawClient first = connect();
         RawClient second = socket().login();
         second.send(RawClient.openFrame());
@@ -188,7 +189,8 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void aLoggedInConnectionCountsAgainstConnectionsMaxAndHasNoTimeout() throws IOException {
-        start(config -> config.connectionsMax(1).handshakesMax(1).handshakeTimeout(Duration.ofSeconds(2)));
+        start(config ->
+                config.settings(Map.of("connections.max", "1", "handshakes.max", "1", "handshake.timeout", "2s")));
         RawClient unused = socket().login();
         // The second one is not admitted, so its end proves that the timeout of the first has passed.
         socket().login().rest();
@@ -225,7 +227,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void acceptsNoMoreSocketsThanHandshakesMaxUntilOneEnds() throws IOException {
-        start(config -> config.handshakesMax(2));
+        start(config -> config.settings(Map.of("handshakes.max", "2")));
         RawClient first = socket().startSasl();
         socket().startSasl();
         RawClient waiting = socket();
@@ -243,7 +245,7 @@ class LimitsTest extends ScriptedServer {
 
     @Test
     void endsAHandshakeThatTakesTooLong() throws IOException {
-        start(config -> config.handshakeTimeout(Duration.ofMillis(100)));
+        start(config -> config.settings(Map.of("handshake.timeout", "100ms")));
         assertThat(socket().rest()).isEmpty();
         assertThat(server().count(Counter.CONNECTIONS_REFUSED)).isEqualTo(1);
     }
@@ -251,7 +253,7 @@ class LimitsTest extends ScriptedServer {
     @Test
     void makesRoomForWaitingSocketsBeforeTheHandshakeTimeout() throws IOException {
         assumeTrue(LoggerFactory.getLogger(AmqpServer.class).isWarnEnabled());
-        start(config -> config.handshakesMax(1).handshakeTimeout(Duration.ofSeconds(6)));
+        start(config -> config.settings(Map.of("handshakes.max", "1", "handshake.timeout", "6s")));
         LogCapture log = LogCapture.start();
         try (log) {
             RawClient silent = socket();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Flow;
@@ -68,7 +69,7 @@ class LinkStateTest extends ScriptedServer {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSessionForgetsAProducerWithUnansweredMessages(boolean refused) throws IOException {
-        start(config -> config.messageSizeMax(4_096));
+        start(config -> config.settings(Map.of("message.size.max", "4096")));
         RawClient client = connect();
         client.producer(0, "unsettled");
         client.message(0, 10, true);

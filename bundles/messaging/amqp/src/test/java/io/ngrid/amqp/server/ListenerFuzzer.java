@@ -83,7 +83,10 @@ final class ListenerFuzzer {
 
     private static void run(Path directory, long firstSeed, int cases) throws Exception {
         try (AmqpCluster cluster = AmqpCluster.start(
-                directory, 1, server -> server.bufferMax(32 << 20), node -> node.durability(Durability.OS))) {
+                directory,
+                1,
+                server -> server.settings(Map.of("buffer.max", "32M")),
+                node -> node.durability(Durability.OS))) {
             List<List<byte[]>> conversations = Conversation.recordAll(cluster);
             ExecutorService pool = Executors.newFixedThreadPool(THREADS);
             List<Future<?>> runs = new ArrayList<>();

@@ -143,7 +143,7 @@ class LoginTest extends ScriptedServer {
 
     @Test
     void aFailedLoginKeepsItsPlaceForThePenaltyAlthoughItsClientLeaves() throws IOException {
-        start(config -> config.handshakesMax(1));
+        start(config -> config.settings(Map.of("handshakes.max", "1")));
         RawClient guesser = socket().startSasl();
         long before = System.nanoTime();
         guesser.write(Frames.encode(FrameReader.SASL, RawClient.plain("ann", "guess")));
@@ -180,7 +180,7 @@ class LoginTest extends ScriptedServer {
 
     @Test
     void anIssuedLoginWorksOnlyOnTheLocalPortAndUntilItIsRevoked() throws IOException {
-        start(config -> config.connectionsMax(1));
+        start(config -> config.settings(Map.of("connections.max", "1")));
         connect();
         LocalLogin login = server().issueLogin("karaf", Set.of("manager"));
         int port = URI.create(login.uri()).getPort();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -54,7 +55,8 @@ class MemoryTest extends ScriptedServer {
 
     @Test
     void stopsReadingFromAClientThatHoldsItsShareAndServesOthers() throws Exception {
-        start(config -> config.messageSizeMax(MESSAGE).bufferMax(BUFFER));
+        start(config -> config.settings(
+                Map.of("message.size.max", String.valueOf(MESSAGE), "buffer.max", String.valueOf(BUFFER))));
         RawClient greedy = connect();
         greedy.producer(0, "hold");
         Future<?> sent = sendInBackground(greedy, 50);
@@ -75,7 +77,8 @@ class MemoryTest extends ScriptedServer {
 
     @Test
     void messagesThatTogetherExceedTheBudgetArriveOneAfterAnother() throws IOException {
-        start(config -> config.messageSizeMax(MESSAGE).bufferMax(BUFFER));
+        start(config -> config.settings(
+                Map.of("message.size.max", String.valueOf(MESSAGE), "buffer.max", String.valueOf(BUFFER))));
         List<RawClient> clients = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             RawClient client = connect();
@@ -98,7 +101,13 @@ class MemoryTest extends ScriptedServer {
 
     @Test
     void endsAConnectionThatFindsNoMemoryForTheIdleTimeout() throws IOException {
-        start(config -> config.messageSizeMax(MESSAGE).bufferMax(BUFFER).idleTimeout(Duration.ofSeconds(2)));
+        start(config -> config.settings(Map.of(
+                "message.size.max",
+                String.valueOf(MESSAGE),
+                "buffer.max",
+                String.valueOf(BUFFER),
+                "idle.timeout",
+                "2s")));
         RawClient greedy = connect();
         greedy.producer(0, "hold");
         var _ = sendInBackground(greedy, 3);

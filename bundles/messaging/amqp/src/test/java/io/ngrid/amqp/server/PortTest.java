@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -89,7 +90,11 @@ class PortTest extends ScriptedServer {
     @Test
     @Tag("jms")
     void usesPkcs12AndRefusesPlainText() throws Exception {
-        start(config -> config.tlsCertificate(stores.resolve("EC")).tlsPasswordFile(stores.resolve("password")));
+        start(config -> config.settings(Map.of(
+                "tls.certificate",
+                stores.resolve("EC").toString(),
+                "tls.password.file",
+                stores.resolve("password").toString())));
         assertThat(server().isTls()).isTrue();
         tls("EC", null).login().open();
         loginLocally();
@@ -105,7 +110,7 @@ class PortTest extends ScriptedServer {
     void followsRenewedPemFilesAndKeepsTheOldPairUntilTheNewOneIsComplete() throws Exception {
         Path certificate = write("certificate.pem", "CERTIFICATE", certificate("EC"));
         Path key = write("key.pem", "PRIVATE KEY", key("EC"));
-        start(config -> config.tlsCertificate(certificate).tlsKey(key));
+        start(config -> config.settings(Map.of("tls.certificate", certificate.toString(), "tls.key", key.toString())));
         RawClient established = tls("EC", null).login().open();
 
         write("certificate.pem", "CERTIFICATE", certificate("RSA"));
@@ -126,7 +131,7 @@ class PortTest extends ScriptedServer {
         byte[] pkcs8 = key(algorithm);
         Path key = write("key.pem", algorithm + " PRIVATE KEY", Arrays.copyOfRange(pkcs8, offset, pkcs8.length));
         Path certificate = write("certificate.pem", "CERTIFICATE", certificate(algorithm));
-        start(config -> config.tlsCertificate(certificate).tlsKey(key));
+        start(config -> config.settings(Map.of("tls.certificate", certificate.toString(), "tls.key", key.toString())));
         assertThat(server().problem()).isEmpty();
         tls(algorithm, null).login();
     }
@@ -139,7 +144,7 @@ class PortTest extends ScriptedServer {
                 .getEncoded();
         Path key = write("key.pem", "PRIVATE KEY", other);
         Path certificate = directory.resolve("certificate.pem");
-        start(config -> config.tlsCertificate(certificate).tlsKey(key));
+        start(config -> config.settings(Map.of("tls.certificate", certificate.toString(), "tls.key", key.toString())));
         assertThat(server().problem().orElseThrow()).contains("tls.certificate", "there is no such file");
 
         write("certificate.pem", "CERTIFICATE", certificate("EC"));
@@ -151,9 +156,13 @@ class PortTest extends ScriptedServer {
     @Tag("jms")
     void requiresAClientCertificateIfAuthoritiesAreSet() throws Exception {
         Path trusted = write("trusted.pem", "CERTIFICATE", certificate("RSA"));
-        start(config -> config.tlsCertificate(stores.resolve("EC"))
-                .tlsPasswordFile(stores.resolve("password"))
-                .tlsTrusted(trusted));
+        start(config -> config.settings(Map.of(
+                "tls.certificate",
+                stores.resolve("EC").toString(),
+                "tls.password.file",
+                stores.resolve("password").toString(),
+                "tls.trusted",
+                trusted.toString())));
         tls("EC", "RSA").login();
         assertThatThrownBy(() -> tls("EC", null).login()).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> tls("EC", "EC").login()).isInstanceOf(IOException.class);

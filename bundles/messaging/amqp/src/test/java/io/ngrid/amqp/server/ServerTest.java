@@ -17,9 +17,9 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -125,7 +125,7 @@ class ServerTest {
     @Test
     void failoverClientsLeaveAServerThatClosesOrWhoseNodeIsAway() throws Exception {
         try (AmqpCluster cluster =
-                AmqpCluster.start(directory, 3, server -> server.outageTimeout(Duration.ofSeconds(2)))) {
+                AmqpCluster.start(directory, 3, server -> server.settings(Map.of("outage.timeout", "2s")))) {
             Session session =
                     cluster.jms(cluster.failoverUri(1, 2, 3), AmqpCluster.USER).createSession();
             roundTrip(session, "orders");

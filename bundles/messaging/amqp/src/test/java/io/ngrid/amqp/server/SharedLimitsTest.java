@@ -24,9 +24,9 @@ import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.runtime.BundleAware;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.StorageFactory;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -131,7 +132,10 @@ class SharedLimitsTest {
                 storage);
         server = (RunningServer) AmqpServers.start(
                 node,
-                AmqpCluster.config().messageSizeMax(2 * MIB).bufferMax(BUFFER).build());
+                AmqpCluster.config()
+                        .settings(Map.of(
+                                "message.size.max", String.valueOf(2 * MIB), "buffer.max", String.valueOf(BUFFER)))
+                        .build());
         eventually(node::canServe);
     }
 
@@ -212,7 +216,7 @@ class SharedLimitsTest {
         long[] previous = {Long.MAX_VALUE};
         eventually(() -> {
             long before = previous[0];
-            previous[0] = ((NodeView) node)
+            previous[0] = ((NodeAdmin) node)
                     .locks().stream()
                             .filter(lock -> lock.name().equals("unrelated"))
                             .findFirst()
@@ -427,7 +431,7 @@ class SharedLimitsTest {
     }
 
     private long waiters(String queue) {
-        return ((NodeView) node)
+        return ((NodeAdmin) node)
                 .status().queues().stream()
                         .filter(view -> view.name().equals(queue))
                         .mapToLong(view -> view.waiters())

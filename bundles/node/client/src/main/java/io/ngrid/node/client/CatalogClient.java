@@ -180,7 +180,7 @@ public final class CatalogClient {
                 .toList();
     }
 
-    /** See {@link io.ngrid.spi.view.NodeView#stackTrace}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#stackTrace}. */
     public String stackTrace(String queue, long sequence) {
         GridClient.ReadResult read = ClusterCalls.read(client, new Query.StackTrace(queue, sequence), timeoutNanos);
         byte[] trace = Failures.expect(Answer.Value.class, read).value();
@@ -192,7 +192,7 @@ public final class CatalogClient {
         return DeadLetterNames.nameFor(queue, name -> false);
     }
 
-    /** See {@link io.ngrid.spi.view.NodeView#raiseTokens}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#raiseTokens}. */
     public long raiseTokens(long floor) {
         if (floor < 0 || floor > LockAction.MAX_TOKEN_FLOOR) {
             throw new IllegalArgumentException(

@@ -23,16 +23,13 @@ import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.SavedItems;
-import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
-import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.admin.InternalMaps;
 import io.ngrid.spi.settings.Settings;
-import io.ngrid.spi.view.Schedules;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -255,21 +252,10 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void map(Map next) {
-        if (ScheduleMap.isInternal(next.settings().name(), before.level())) {
-            throw new IllegalArgumentException(
-                    "map " + Schedules.MAP
-                            + " records which occurrences of schedules were offered, so loading it could repeat them: load it into another name");
-        }
-        if (next.settings().name().equals(GatewayNode.CLAIMS)) {
-            throw new IllegalArgumentException(
-                    "map " + GatewayNode.CLAIMS
-                            + " records the connected clients, so loading it could give one client ID to two: load it into another name");
-        }
-        if (next.settings().name().equals(Outboxes.MAP)) {
-            throw new IllegalArgumentException(
-                    "map " + Outboxes.MAP
-                            + " records the rows that each outbox has sent last, so loading it could repeat them: load it into another name");
-        }
+        InternalMaps.protection(next.settings().name()).ifPresent(protection -> {
+            throw new IllegalArgumentException("map " + next.settings().name() + " " + protection.against("loading")
+                    + ": load it into another name");
+        });
         begin("map " + next.settings().name(), next.entries());
         name = next.settings().name();
         onlyDeadLetters = false;

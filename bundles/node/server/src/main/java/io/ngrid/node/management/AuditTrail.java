@@ -2,10 +2,10 @@ package io.ngrid.node.management;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +54,7 @@ public final class AuditTrail {
         }
     }
 
-    /** See {@link NodeView#audit}. */
+    /** See {@link NodeAdmin#audit}. */
     public void audit(Actor actor, String action, String target, boolean succeeded, String result) {
         ClusterEvent event = new ClusterEvent(
                 System.currentTimeMillis(),

@@ -8,6 +8,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.schedule.Scheduler;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Actor;
@@ -17,7 +18,6 @@ import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.OverdueSingleton;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,13 +129,13 @@ public final class ManagementAgent implements AutoCloseable {
         }
     }
 
-    /** See {@link io.ngrid.spi.finding.ConditionHost#conditions}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#conditions}. */
     public Map<String, List<NodeCondition>> conditions() {
         return reports.values().stream()
                 .collect(Collectors.toMap(received -> received.report().node(), Received::conditions));
     }
 
-    /** See {@link NodeView#reports}. */
+    /** See {@link NodeAdmin#reports}. */
     public List<NodeReport> reports() {
         long now = System.nanoTime();
         return reports.values().stream()
@@ -159,7 +159,7 @@ public final class ManagementAgent implements AutoCloseable {
                         .map(ConsumerReport::bundle));
     }
 
-    /** See {@link NodeView#holders}. */
+    /** See {@link NodeAdmin#holders}. */
     public Map<Long, Holder> holders(String node, String queue, List<Long> sequences) {
         if (node.equals(config.nodeId().value())) {
             return consumers.holders(queue, sequences, System.nanoTime());
@@ -171,12 +171,12 @@ public final class ManagementAgent implements AutoCloseable {
                 .orElse(Map.of());
     }
 
-    /** See {@link NodeView#answerPeers}. */
+    /** See {@link NodeAdmin#answerPeers}. */
     public void answerPeers(UnaryOperator<String> source) {
         answers = source;
     }
 
-    /** See {@link NodeView#askPeer}. */
+    /** See {@link NodeAdmin#askPeer}. */
     public CompletableFuture<String> askPeer(NodeId peer, String question) {
         if (status().peers().stream().noneMatch(each -> each.node().equals(peer) && each.connected())) {
             return CompletableFuture.failedFuture(new NotExecutedException("it is unreachable"));

@@ -41,7 +41,7 @@ public final class OwnConditions {
         container = problems;
     }
 
-    /** See {@link io.ngrid.spi.finding.ConditionHost#reportConditions}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#reportConditions}. */
     public void setManagement(Supplier<List<NodeCondition>> conditions) {
         management = conditions;
     }

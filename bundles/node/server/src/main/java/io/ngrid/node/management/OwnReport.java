@@ -6,13 +6,13 @@ import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.state.GridState;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.BackupStatus;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.KeptFiles;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.OverdueSingleton;
 import java.io.IOException;
 import java.util.List;
@@ -49,12 +49,12 @@ public final class OwnReport {
         this.backups = backups;
     }
 
-    /** See {@link NodeView#completeConsumers}. */
+    /** See {@link NodeAdmin#completeConsumers}. */
     public void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {
         consumerCompletion = completion;
     }
 
-    /** See {@link NodeView#reportPolicies}. */
+    /** See {@link NodeAdmin#reportPolicies}. */
     public void reportPolicies(Supplier<String> digest) {
         policies = digest;
     }

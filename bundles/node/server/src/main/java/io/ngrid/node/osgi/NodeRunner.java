@@ -8,6 +8,7 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.node.client.ListenerHost;
 import io.ngrid.node.settings.DataFiles;
 import io.ngrid.runtime.worker.Workers;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.settings.ConfigFile;
@@ -258,8 +259,8 @@ public final class NodeRunner {
     }
 
     @Nullable
-    NodeView view() {
-        return running == null ? null : (NodeView) running.node();
+    NodeAdmin view() {
+        return running == null ? null : (NodeAdmin) running.node();
     }
 
     /** Whether the node belongs to a cluster that has, or is waiting for, other nodes. */
@@ -269,7 +270,11 @@ public final class NodeRunner {
                 || (current != null
                         && DataFiles.holdsGroup(current.config().dataDirectory())
                         && (!RememberedIdentity.isAlone(current.config())
-                                || ((NodeView) current.node()).status().voters().size() > 1));
+                                || ((NodeAdmin) current.node())
+                                                .status()
+                                                .voters()
+                                                .size()
+                                        > 1));
     }
 
     /** See {@link RememberedIdentity#check(ConfigFile, NGridConfig, boolean)} and {@link LastGoodFile#check}. */
@@ -351,7 +356,7 @@ public final class NodeRunner {
         QuorumCheck check = new QuorumCheck(source, config.replicationQuorum(), LOG::warn);
         node.addListener(check);
         check.changed(node);
-        String[] types = {NGridNode.class.getName(), NodeView.class.getName()};
+        String[] types = {NGridNode.class.getName(), NodeView.class.getName(), NodeAdmin.class.getName()};
         NodeServiceFactory factory = new NodeServiceFactory((ListenerHost) node);
         StoppedBundles listener = new StoppedBundles((ListenerHost) node);
         bundle.addBundleListener(listener);

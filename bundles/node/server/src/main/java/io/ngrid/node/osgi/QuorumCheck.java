@@ -3,8 +3,8 @@ package io.ngrid.node.osgi;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.function.Consumer;
 
 /** Warns once if the cluster's replication quorum differs from the configured one. */
@@ -33,7 +33,7 @@ final class QuorumCheck implements NGridListener {
             return; // the cluster may not have formed yet
         }
         checked = true;
-        NodeStatus status = ((NodeView) node).status();
+        NodeStatus status = ((NodeAdmin) node).status();
         int voters = status.voters().size();
         int actual = status.quorums().replication();
         if (actual != (configured == 0 ? voters / 2 + 1 : configured)) {

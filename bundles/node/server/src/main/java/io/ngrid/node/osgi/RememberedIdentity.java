@@ -9,12 +9,12 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.api.Printable;
 import io.ngrid.node.settings.DataFiles;
 import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageFactory;
-import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -256,7 +256,7 @@ final class RememberedIdentity {
         AtomicReference<String> last = new AtomicReference<>();
         NGridListener listener = changed -> {
             synchronized (this) {
-                String cluster = ((NodeView) node).status().clusterId();
+                String cluster = ((NodeAdmin) node).status().clusterId();
                 if (node.state() != NodeState.CLOSED && !cluster.equals(last.getAndSet(cluster))) {
                     remember(config, cluster);
                 }

@@ -5,6 +5,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.settings.DataFiles;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NodeSetup;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.settings.ConfigFile;
@@ -14,7 +15,6 @@ import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.tls.SetupFile;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
-import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -91,7 +91,7 @@ public final class SetupService implements NodeSetup {
 
     /** The events are stored with the data, so this records in whichever node runs after the change. */
     private void audit(Actor actor, String action, String target, boolean succeeded, String result) {
-        NodeView node = runner.view();
+        NodeAdmin node = runner.view();
         if (node != null) {
             node.audit(actor, action, target, succeeded, result);
         } else {

@@ -13,6 +13,13 @@
             "effective:=active",
             "uses:=\"io.ngrid.spi.view\""
         })
+@Capability(
+        namespace = "osgi.service",
+        attribute = {
+            "objectClass:List<String>=\"io.ngrid.spi.admin.NodeAdmin\"",
+            "effective:=active",
+            "uses:=\"io.ngrid.spi.admin\""
+        })
 @NullMarked
 package io.ngrid.node.osgi;
 

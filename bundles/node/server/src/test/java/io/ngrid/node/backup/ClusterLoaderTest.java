@@ -31,7 +31,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -95,7 +95,7 @@ class ClusterLoaderTest {
     }
 
     private String load(String lines, boolean append) throws IOException {
-        return ((NodeView) node).importLines(file(lines), append, line -> {});
+        return ((NodeAdmin) node).importLines(file(lines), append, line -> {});
     }
 
     private void assertRejected(String lines, String message) {
@@ -144,7 +144,7 @@ class ClusterLoaderTest {
     void lastErrorsAndReasonsOnBothSidesOfACheckpointAreExportedAndRestored() throws IOException {
         String failed = ELEMENT.replace("}", ",'lastError':'early'}");
         load(QUEUE + DEAD + failed, false);
-        ((NodeView) node).backup(directory.resolve("checkpointed"), line -> {});
+        ((NodeAdmin) node).backup(directory.resolve("checkpointed"), line -> {});
         load(QUEUE + failed.replace("early", "late") + DEAD.replace("why", "because"), true);
         node.close();
 
@@ -201,7 +201,7 @@ class ClusterLoaderTest {
                             "{'topic':'t','codec':'string','dedupWindow':'PT1H','level':" + FeatureLevel.LATEST
                                     + ",'dedupKeys':1,declarations}",
                             "{'topic':'t','dedupDigest':'00000000-0000-0001-0000-000000000002',age}");
-            assertThat(((NodeView) node).backup(directory.resolve("backup"), line -> {}))
+            assertThat(((NodeAdmin) node).backup(directory.resolve("backup"), line -> {}))
                     .contains("queue t.s = 2, queue t.s.dlq = 0, topic t;");
         }
     }
@@ -315,7 +315,7 @@ class ClusterLoaderTest {
 
     private String exported() throws IOException {
         Path backup = Files.createTempDirectory(directory, "export").resolve("backup");
-        ((NodeView) node).backup(backup, line -> {});
+        ((NodeAdmin) node).backup(backup, line -> {});
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         NGridBackups.export(backup, Selection.ALL, null, out, line -> {});
         return out.toString(StandardCharsets.UTF_8).replace('"', '\'');
@@ -328,14 +328,14 @@ class ClusterLoaderTest {
     /** Returns a backup with this content, and continues with an empty node. */
     private Path backupOf(String lines) throws IOException {
         load(lines, false);
-        ((NodeView) node).backup(directory.resolve("backup"), line -> {});
+        ((NodeAdmin) node).backup(directory.resolve("backup"), line -> {});
         stop();
         start();
         return directory.resolve("backup");
     }
 
     private String restore(Path backup, String queue, @Nullable String as) {
-        return ((NodeView) node).restore(backup, new Selection(queue, null, as), false, line -> {});
+        return ((NodeAdmin) node).restore(backup, new Selection(queue, null, as), false, line -> {});
     }
 
     @Test
@@ -412,7 +412,7 @@ class ClusterLoaderTest {
     void readsAFileAsEditorsSaveIt(Charset charset, String start, String lineEnd, String error) throws IOException {
         String text = (QUEUE + ELEMENT.replace("'a'", "'M\u00FCller'")).replace('\'', '"');
         Path file = Files.writeString(file(""), start + text.replace("\n", lineEnd), charset);
-        NodeView view = (NodeView) node;
+        NodeAdmin view = (NodeAdmin) node;
 
         if (error == null) {
             view.importLines(file, false, line -> {});

@@ -11,9 +11,9 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.MemberRole;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.file.NioDisk;
 import io.ngrid.storage.node.DirectoryCheck;
 import io.ngrid.testkit.TestCluster;
@@ -353,7 +353,7 @@ class DamageAdviceTest {
         return cluster.node(node).queue("orders", Codecs.string());
     }
 
-    private NodeView view(int node) {
-        return (NodeView) cluster.node(node);
+    private NodeAdmin view(int node) {
+        return (NodeAdmin) cluster.node(node);
     }
 }

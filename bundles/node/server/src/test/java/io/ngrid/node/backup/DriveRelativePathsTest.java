@@ -7,10 +7,10 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.settings.Value;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NQueue;
 import io.ngrid.storage.NQueueOptions;
@@ -55,7 +55,7 @@ class DriveRelativePathsTest {
     void operationsRefuseIt(@TempDir Path data) {
         try (NGridNode node =
                 NGridNodes.start(Timeouts.config().port(0).dataDirectory(data).build())) {
-            NodeView view = (NodeView) node;
+            NodeAdmin view = (NodeAdmin) node;
             assertRefused(() -> view.backup(PATH, line -> {}));
             assertRefused(() -> view.restore(PATH, new Selection(null, null, null), false, line -> {}));
             assertRefused(() -> view.importLines(PATH, false, line -> {}));

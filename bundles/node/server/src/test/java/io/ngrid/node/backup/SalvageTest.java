@@ -12,10 +12,10 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.FileCheck;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.storage.backup.BackupCheck;
@@ -75,11 +75,11 @@ class SalvageTest {
             node.queue("keyed", Codecs.string()).offer("<first>", OfferOptions.NONE.withOrderingKey("k"));
             node.queue("keyed", Codecs.string()).offer("<second>", OfferOptions.NONE.withOrderingKey("k"));
             node.map("prices", Codecs.string(), Codecs.string()).put("tea", "3");
-            ((NodeView) node).backup(home.resolve("earlier"), line -> {}); // writes all bodies to segments
+            ((NodeAdmin) node).backup(home.resolve("earlier"), line -> {}); // writes all bodies to segments
             List<Delivery<String>> received = orders.receive(3, Duration.ZERO, Duration.ofHours(1));
             received.get(0).ack();
             received.get(1).reject("<reason>");
-            ((NodeView) node).backup(backup, line -> {});
+            ((NodeAdmin) node).backup(backup, line -> {});
             texts(COUNT + 1, COUNT + 3).forEach(orders::add);
         }
     }
@@ -135,7 +135,7 @@ class SalvageTest {
     }
 
     private void importInto(NGridNode node) {
-        ((NodeView) node).importLines(home.resolve("export"), false, line -> {});
+        ((NodeAdmin) node).importLines(home.resolve("export"), false, line -> {});
     }
 
     private List<String> losses() {
@@ -190,7 +190,7 @@ class SalvageTest {
         assertThat(restoreOffline(backup)).contains("restore: FAILED", "ngrid:import");
         assertThat(home.resolve("offline")).doesNotExist();
         try (NGridNode node = start("new")) {
-            NodeView view = (NodeView) node;
+            NodeAdmin view = (NodeAdmin) node;
             assertThatThrownBy(() -> view.restore(backup, Selection.ALL, false, line -> {}))
                     .hasMessageContainingAll("queue audit, sequence 1", "bin/ngrid-export", "ngrid:import");
             assertThat(view.restore(backup, new Selection("orders", null, null), false, line -> {}))
@@ -230,7 +230,7 @@ class SalvageTest {
         assertThat(restoreOffline(data)).contains("set aside by the cluster", "restore: " + summary);
         try (NGridNode offline = start("offline");
                 NGridNode online = start("online")) {
-            assertThat(((NodeView) online).restore(data, Selection.ALL, false, line -> {}))
+            assertThat(((NodeAdmin) online).restore(data, Selection.ALL, false, line -> {}))
                     .startsWith(summary);
             for (NGridNode node : List.of(offline, online)) {
                 assertThat(node.queue("audit", Codecs.string()).poll()).isNull();
@@ -370,7 +370,7 @@ class SalvageTest {
             for (String sequence : List.of("2", "9", "42")) {
                 assertThat(exportCommand("--queue", "orders.dlq", "--sequence", sequence, data.toString()))
                         .endsWith("export: OK");
-                ((NodeView) node).importLines(home.resolve("export"), true, line -> {});
+                ((NodeAdmin) node).importLines(home.resolve("export"), true, line -> {});
             }
             assertThat(orders(node)).containsExactly("<order 9>", "<order 42>");
             assertThat(orders(node).deadLetters(0, 9))
@@ -385,7 +385,7 @@ class SalvageTest {
         Path incomplete = home.resolve("incomplete");
         String lacks = "lacks 3 damaged elements: sequence 1 of queue audit, sequences 7-8 of queue orders";
         try (NGridNode node = start("data")) {
-            assertThat(((NodeView) node).backup(incomplete, line -> {}))
+            assertThat(((NodeAdmin) node).backup(incomplete, line -> {}))
                     .containsOnlyOnce(lacks)
                     .contains("queue audit = 0,", "queue orders = 39,");
         }

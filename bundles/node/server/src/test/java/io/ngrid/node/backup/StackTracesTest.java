@@ -21,8 +21,8 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.runtime.FailureReason;
 import io.ngrid.runtime.StackTraceText;
 import io.ngrid.runtime.WorkerDelivery;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.SavedState;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
@@ -75,11 +75,11 @@ class StackTracesTest {
     }
 
     private static String trace(NGridNode node, String queue, long sequence) {
-        return ((NodeView) node).stackTrace(queue, sequence);
+        return ((NodeAdmin) node).stackTrace(queue, sequence);
     }
 
     private Path backUp(NGridNode node, String name) {
-        ((NodeView) node).backup(directory.resolve(name), line -> {});
+        ((NodeAdmin) node).backup(directory.resolve(name), line -> {});
         return directory.resolve(name);
     }
 
@@ -113,10 +113,10 @@ class StackTracesTest {
         try (NGridNode node = start("restored")) {
             assertKept(node);
             node.deleteQueue("q", true);
-            ((NodeView) node).restore(backup, Selection.ALL, false, line -> {});
+            ((NodeAdmin) node).restore(backup, Selection.ALL, false, line -> {});
             assertKept(node);
             node.deleteQueue("q", true);
-            ((NodeView) node).importLines(export, false, line -> {});
+            ((NodeAdmin) node).importLines(export, false, line -> {});
             assertKept(node);
         }
     }
@@ -171,7 +171,7 @@ class StackTracesTest {
                                 + "','stackTrace':'" + LARGEST + "'}\n")
                         .collect(Collectors.joining("", "{'queue':'q','codec':'string','maxDeliveries':1}\n", ""))
                         .replace('\'', '"'));
-        ((NodeView) node).importLines(file, false, line -> {});
+        ((NodeAdmin) node).importLines(file, false, line -> {});
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.storage.StorageFactory;
@@ -73,9 +74,11 @@ class NodeRunnerTest {
                     if (registrationFails) {
                         throw new NoClassDefFoundError("Absent");
                     }
-                    assertThat((String[]) args[0]).containsExactly(NGridNode.class.getName(), NodeView.class.getName());
+                    assertThat((String[]) args[0])
+                            .containsExactly(
+                                    NGridNode.class.getName(), NodeView.class.getName(), NodeAdmin.class.getName());
                     NGridNode node = ((NodeServiceFactory) args[1]).node().withLocksOf("test [1]");
-                    assertThat(node).isInstanceOf(NodeView.class);
+                    assertThat(node).isInstanceOf(NodeAdmin.class);
                     properties = (Dictionary<?, ?>) args[2];
                     registered.add(node);
                     return registration(() -> registered.remove(node));

@@ -13,10 +13,10 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.PeerAddress;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NodeSetup.ExistingData;
 import io.ngrid.spi.tls.SetupFile;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.transport.tls.CertificateAuthority;
 import java.io.IOException;
@@ -131,7 +131,7 @@ class SetupServiceTest {
         apply(nodes.get(1), file("node-2"), MOVE_ASIDE);
         apply(nodes.get(0), file("node-1"), onTheFirst);
         for (TestContainer karaf : nodes) {
-            await().until(() -> ((NodeView) karaf.node()).status().voters().size() == 3);
+            await().until(() -> ((NodeAdmin) karaf.node()).status().voters().size() == 3);
         }
     }
 
@@ -148,7 +148,7 @@ class SetupServiceTest {
         assertThat(queue(third).poll()).isEqualTo("new");
         assertThat(third.file).content().startsWith("# The node.").contains("tls.key = ${karaf.etc}/tls/key.pem");
         assertThat(permissions(third.base.resolve("etc/tls/key.pem"))).isEqualTo("rw-------");
-        assertThat(((NodeView) third.node()).events())
+        assertThat(((NodeAdmin) third.node()).events())
                 .anyMatch(event ->
                         event.action().equals("tls-apply") && event.user().equals("alice"));
         assertThat(asides(third)).hasSize(1);

@@ -18,11 +18,11 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.storage.Seed;
 import io.ngrid.spi.storage.StorageFactory;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.TestCluster;
@@ -115,13 +115,13 @@ class PreservedStateTest {
     void onlineRestoreThroughAFollower() throws IOException {
         Path backup = backUp(source());
         closeAll();
-        List<NodeView> cluster =
-                nodes.start().all().stream().map(NodeView.class::cast).toList();
+        List<NodeAdmin> cluster =
+                nodes.start().all().stream().map(NodeAdmin.class::cast).toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
                 .isEqualTo(
                         "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, queue sub = 5, topics = 1, map m = 6, producers = 3; "
                                 + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
-        for (NodeView node : cluster) {
+        for (NodeAdmin node : cluster) {
             verify(node, Row::online);
         }
     }
@@ -137,7 +137,7 @@ class PreservedStateTest {
         verify(start("imported", 2), Row::online);
     }
 
-    private NodeView source() {
+    private NodeAdmin source() {
         TestGrid grid = PreservedState.build();
         Member self = new Member(new NodeId("source"), new StorageId(UUID.randomUUID()));
         ClusterId cluster = new ClusterId(UUID.randomUUID());
@@ -203,8 +203,8 @@ class PreservedStateTest {
                         .forEach(number -> sink.body(number, grid.bodies.read(queue.reasonsKey(), number))));
     }
 
-    private NodeView start(String id, int number, int... peers) {
-        return (NodeView) nodes.start(
+    private NodeAdmin start(String id, int number, int... peers) {
+        return (NodeAdmin) nodes.start(
                 number,
                 config -> config.nodeId(id)
                         .insecure(true)
@@ -212,7 +212,7 @@ class PreservedStateTest {
                         .dataDirectory(directory.resolve(id)));
     }
 
-    private static String lastError(NodeView node, long sequence) {
+    private static String lastError(NodeAdmin node, long sequence) {
         QueueSettings settings = node.node().queueSettings("q").orElseThrow().withClasses(List.of());
         return node.managedNode()
                 .queue(settings, Codecs.bytes())
@@ -223,14 +223,14 @@ class PreservedStateTest {
                 .orElse("");
     }
 
-    private Path backUp(NodeView node) {
+    private Path backUp(NodeAdmin node) {
         Path backup = directory.resolve("backup-" + ++backups);
         node.backup(backup, line -> {});
         return backup;
     }
 
     /** A backup is a copy of the node's own checkpoint. */
-    private void verify(NodeView node, Function<Row, Object> expected) throws IOException {
+    private void verify(NodeAdmin node, Function<Row, Object> expected) throws IOException {
         try (SavedState files = storage.saved(backUp(node), file -> {})) {
             GridState state = StateCodec.read(files.checkpoint().state());
             SoftAssertions.assertSoftly(softly -> PreservedState.ROWS.forEach(

@@ -13,16 +13,16 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.TopicSettings;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Looks up queues, topics and maps by name, including those just created or changed on another node. */
-public record Catalog(NodeView view) {
+public record Catalog(NodeAdmin view) {
     private static final String DEAD_LETTERS = ".dlq";
 
     public QueueSettings queue(String name) {
@@ -136,7 +136,7 @@ public record Catalog(NodeView view) {
                 + NameHints.of(name, names, other.isEmpty() ? "there are" : "the " + kind + "s are"));
     }
 
-    /** Makes {@link NodeView#status} show a change that has just been acknowledged. */
+    /** Makes {@link NodeAdmin#status} show a change that has just been acknowledged. */
     public void publish() {
         view.statusNow();
     }

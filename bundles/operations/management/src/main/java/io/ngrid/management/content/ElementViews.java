@@ -4,8 +4,8 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Holder;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 public final class ElementViews {
     private static final Holder UNKNOWN = new Holder("", -1);
 
-    private final NodeView view;
+    private final NodeAdmin view;
 
-    public ElementViews(NodeView view) {
+    public ElementViews(NodeAdmin view) {
         this.view = view;
     }
 

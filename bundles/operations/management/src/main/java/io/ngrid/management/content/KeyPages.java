@@ -4,7 +4,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.admin.MapOperations.KeyPage;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Lists the keys of a map in pages. Keys are ordered by their bytes, so those with a prefix are in a few ranges. */
-public record KeyPages(NodeView view, MapSettings map) {
+public record KeyPages(NodeAdmin view, MapSettings map) {
     private static final int MAX_KEYS = 1_000;
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern HEXADECIMAL = Pattern.compile("0|0x\\p{XDigit}*");

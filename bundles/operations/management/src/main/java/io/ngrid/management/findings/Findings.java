@@ -34,7 +34,7 @@ public final class Findings {
     private final Supplier<Map<String, KeyWaits>> keyWaits;
     private long observedMillis;
 
-    /** @param keyWaits see {@link io.ngrid.spi.admin.KeyHost#keyWaits} */
+    /** @param keyWaits see {@link io.ngrid.spi.admin.NodeAdmin#keyWaits} */
     public Findings(Thresholds thresholds, Supplier<Map<String, KeyWaits>> keyWaits) {
         this.keyWaits = keyWaits;
         stuck = new StuckQueues(thresholds);

@@ -4,12 +4,12 @@ import io.ngrid.api.NodeId;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ClusterOperations;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NodeSetup;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.BrokenLock;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Audits the cluster operations of {@link NodeView}. */
-public record ClusterService(NodeView view, Audit audit, Container container) implements ClusterOperations {
+/** Audits the cluster operations of {@link NodeAdmin}. */
+public record ClusterService(NodeAdmin view, Audit audit, Container container) implements ClusterOperations {
     private static final String CLUSTER = "cluster";
 
     @Override

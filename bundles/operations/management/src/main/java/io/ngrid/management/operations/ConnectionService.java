@@ -16,12 +16,12 @@ import io.ngrid.spi.admin.ConnectionDetail;
 import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Json;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus.QueueView;
-import io.ngrid.spi.view.NodeView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements {@link ConnectionOperations} on the gateways of this node, and asks the peers about theirs. */
-public record ConnectionService(NodeView view, Gateways gateways, Audit audit) implements ConnectionOperations {
+public record ConnectionService(NodeAdmin view, Gateways gateways, Audit audit) implements ConnectionOperations {
     private static final int MAX_LISTED = 2_000;
     private static final int MAX_ANSWER = 1 << 20;
 

@@ -11,7 +11,6 @@ import io.ngrid.api.Versioned;
 import io.ngrid.management.content.Catalog;
 import io.ngrid.management.content.Contents;
 import io.ngrid.management.content.KeyPages;
-import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
@@ -19,11 +18,11 @@ import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.InternalMaps;
 import io.ngrid.spi.admin.ListBudget;
 import io.ngrid.spi.admin.MapOperations;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.gateway.GatewayHost;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.view.Audit;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Schedules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,12 +39,12 @@ public final class MapService implements MapOperations {
         byte @Nullable [] to(DistributedMap<byte[], byte[]> map, byte[] key, byte[] value);
     }
 
-    private final NodeView view;
+    private final NodeAdmin view;
     private final Audit audit;
     private final Catalog catalog;
     private final SettingsLock lock;
 
-    public MapService(NodeView view, Audit audit) {
+    public MapService(NodeAdmin view, Audit audit) {
         this.view = view;
         this.audit = audit;
         catalog = new Catalog(view);
@@ -266,7 +265,7 @@ public final class MapService implements MapOperations {
         DistributedMap<byte[], byte[]> states = catalog.open(map);
         byte[] key = encodeKey(map, schedule);
         for (byte[] state = states.get(key); state != null; state = states.get(key)) {
-            if (!(view instanceof Schedules.Host host) || host.canReadSchedule(schedule, state)) {
+            if (view.canReadSchedule(schedule, state)) {
                 throw refusal(map.name());
             }
             if (states.remove(key, state)) { // unless a node has replaced it meanwhile
@@ -283,18 +282,9 @@ public final class MapService implements MapOperations {
     }
 
     private static IllegalArgumentException refusal(String map) {
-        String reason = switch (map) {
-            case Schedules.MAP ->
-                "holds the state of all schedules, and changing it could repeat their occurrences;"
-                        + " use ngrid:schedule-pause, ngrid:schedule-run or ngrid:schedule-delete instead";
-            case Outboxes.MAP ->
-                "records the rows that each outbox has sent last, and changing it could repeat their elements;"
-                        + " to discard a row, delete it from the table ngrid_outbox";
-            default ->
-                "records the client IDs and subscriptions in use, and changing it could give one to two"
-                        + " clients; use ngrid:connection-close instead";
-        };
-        return new IllegalArgumentException("map " + map + " " + reason);
+        InternalMaps.Protection protection = InternalMaps.protection(map).orElseThrow();
+        return new IllegalArgumentException(
+                "map " + map + " " + protection.against("changing") + "; " + protection.alternative());
     }
 
     private byte[] encodeKey(MapSettings map, String key) {

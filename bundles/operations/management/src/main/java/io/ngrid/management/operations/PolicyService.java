@@ -11,6 +11,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.management.content.Catalog;
 import io.ngrid.management.status.Gateways;
 import io.ngrid.spi.Units;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.gateway.GatewayHost;
@@ -22,7 +23,6 @@ import io.ngrid.spi.selector.Publication;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeStatus.QueueView;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.RefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The policy operations of one actor. */
-public record PolicyService(NodeView view, Gateways gateways, Audit audit) implements PolicyOperations {
+public record PolicyService(NodeAdmin view, Gateways gateways, Audit audit) implements PolicyOperations {
     private Policies policies() {
         return gateways.policies()
                 .orElseThrow(() -> new NotFoundException(

@@ -5,14 +5,14 @@ import io.ngrid.management.findings.DamageFindings;
 import io.ngrid.management.status.Summaries;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.DamagedElements;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.Integrity;
-import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds and deletes the damaged elements of a queue without reading them. The caller must have caught up with the cluster. */
-record QueueDamage(NodeView view, String queue) {
+record QueueDamage(NodeAdmin view, String queue) {
 
     DamagedElements all() {
         return counted(view.damagedElements(queue).size());

@@ -23,12 +23,11 @@ import io.ngrid.spi.admin.DamagedElements;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.KeyBacklogs;
-import io.ngrid.spi.admin.KeyHost;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.HeldElement;
-import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,13 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The queue operations of one actor. */
 public final class QueueService implements QueueOperations {
-    private final NodeView view;
+    private final NodeAdmin view;
     private final Audit audit;
     private final Catalog catalog;
     private final SettingsLock lock;
     private final ElementViews views;
 
-    public QueueService(NodeView view, Audit audit) {
+    public QueueService(NodeAdmin view, Audit audit) {
         this.view = view;
         this.audit = audit;
         catalog = new Catalog(view);
@@ -256,7 +255,7 @@ public final class QueueService implements QueueOperations {
             throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + KeyBacklogs.MAX_KEYS);
         }
         String name = catalog.queue(queue).name();
-        return view instanceof KeyHost host ? host.keyBacklogs(name, max) : new KeyBacklogs(0, 0, List.of());
+        return view.keyBacklogs(name, max);
     }
 
     @Override

@@ -4,10 +4,10 @@ import io.ngrid.api.Printable;
 import io.ngrid.management.content.NameHints;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.ScheduleOperations;
 import io.ngrid.spi.view.Audit;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.ScheduleView;
 import io.ngrid.spi.view.Schedules;
 import java.util.List;
@@ -17,21 +17,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /** The schedule operations of one actor. */
-public record ScheduleService(NodeView view, Audit audit) implements ScheduleOperations {
+public record ScheduleService(NodeAdmin view, Audit audit) implements ScheduleOperations {
     private static final long JUST_STARTED_MILLIS = 30_000;
     private static final long LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    /** Does not block. */
-    public static List<ScheduleView> inReplica(NodeView view) {
-        return view instanceof Schedules.Host host ? host.schedules().list() : List.of();
-    }
 
     @Override
     public List<ScheduleView> list() {
         awaitLeaderAfterStart();
         view.statusNow();
-        return inReplica(view);
+        return view.schedules().list();
     }
 
     /** A node that has just started may have an empty replica, and cannot catch up until it knows the leader. */
@@ -95,15 +90,12 @@ public record ScheduleService(NodeView view, Audit audit) implements ScheduleOpe
     }
 
     private <T> T change(String schedule, Function<Schedules, T> change) {
-        if (!(view instanceof Schedules.Host host)) {
-            throw notFound(schedule, List.of());
-        }
         try {
-            T result = change.apply(host.schedules());
+            T result = change.apply(view.schedules());
             view.statusNow(); // the next request may read this node's replica
             return result;
         } catch (NoSuchElementException e) {
-            NotFoundException hinted = notFound(schedule, inReplica(view));
+            NotFoundException hinted = notFound(schedule, view.schedules().list());
             hinted.initCause(e);
             throw hinted;
         }

@@ -3,7 +3,7 @@ package io.ngrid.management.operations;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,13 +17,13 @@ import java.util.function.Supplier;
  *
  * @param timeout the longest wait for the lock, and for this node to catch up
  */
-public record SettingsLock(NodeView view, Duration timeout) {
+public record SettingsLock(NodeAdmin view, Duration timeout) {
     public static final String NAME = "io.ngrid.settings";
 
     private static final long POLL_MILLIS = 10;
 
     /** Outlasts the lease of a holder whose node has died. */
-    SettingsLock(NodeView view) {
+    SettingsLock(NodeAdmin view) {
         this(view, DistributedLock.DEFAULT_LEASE.multipliedBy(2));
     }
 

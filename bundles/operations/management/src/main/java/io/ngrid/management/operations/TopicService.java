@@ -12,24 +12,24 @@ import io.ngrid.management.status.Summaries;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ChangeResult.Simple;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.admin.TopicSummary;
 import io.ngrid.spi.settings.Topics;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The topic operations of one actor. */
 public final class TopicService implements TopicOperations {
-    private final NodeView view;
+    private final NodeAdmin view;
     private final Audit audit;
     private final Catalog catalog;
     private final SettingsLock lock;
 
-    public TopicService(NodeView view, Audit audit) {
+    public TopicService(NodeAdmin view, Audit audit) {
         this.view = view;
         this.audit = audit;
         catalog = new Catalog(view);

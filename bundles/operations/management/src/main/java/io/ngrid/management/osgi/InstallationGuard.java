@@ -1,14 +1,14 @@
 package io.ngrid.management.osgi;
 
 import io.ngrid.api.NGridException;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Decides whether the cluster allows this node to install a release now, and takes the lock that keeps it so. */
-record InstallationGuard(NodeView view) {
+record InstallationGuard(NodeAdmin view) {
     /**
      * Takes the lock, and checks the cluster under it.
      *

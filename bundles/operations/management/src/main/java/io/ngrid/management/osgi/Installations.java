@@ -10,11 +10,11 @@ import io.ngrid.management.installer.Plan;
 import io.ngrid.management.installer.Progress;
 import io.ngrid.management.installer.RestartPreview;
 import io.ngrid.management.operations.Container;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.settings.RefusedFiles;
 import io.ngrid.spi.settings.UserPaths;
 import io.ngrid.spi.settings.Value;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,11 +46,11 @@ final class Installations {
 
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(20);
 
-    private final NodeView view;
+    private final NodeAdmin view;
     private final BundleContext karaf;
 
     /** The context is null outside Karaf. */
-    Installations(NodeView view, BundleContext karaf) {
+    Installations(NodeAdmin view, BundleContext karaf) {
         this.view = view;
         this.karaf = karaf;
     }

@@ -5,8 +5,8 @@ import io.ngrid.management.installer.Plan;
 import io.ngrid.management.operations.Container;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.spi.admin.Management;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.settings.RefusedFiles;
-import io.ngrid.spi.view.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -46,7 +46,7 @@ public final class ManagementServiceComponent {
 
     /** Starts and registers the service. */
     @Activate
-    public ManagementServiceComponent(@Reference NodeView view, BundleContext context) {
+    public ManagementServiceComponent(@Reference NodeAdmin view, BundleContext context) {
         Installations installations = new Installations(view, context);
         service = new ManagementService(
                 view,

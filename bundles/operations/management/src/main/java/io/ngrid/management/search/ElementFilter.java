@@ -8,10 +8,10 @@ import io.ngrid.management.content.Contents;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.Content;
 import io.ngrid.spi.admin.ElementGroup;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.SearchOperations.Field;
 import io.ngrid.spi.admin.SearchOperations.Query;
 import io.ngrid.spi.view.ElementStore;
-import io.ngrid.spi.view.NodeView;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether an element meets the conditions of a search. Thread-safe. */
 final class ElementFilter {
-    private final NodeView view;
+    private final NodeAdmin view;
     private final QueueSettings queue;
     private final Set<ElementGroup> groups;
     private final Set<Field> fields;
@@ -29,7 +29,7 @@ final class ElementFilter {
     private final @Nullable SearchText text;
     private final AtomicLong undecoded = new AtomicLong();
 
-    ElementFilter(NodeView view, QueueSettings queue, Query query) {
+    ElementFilter(NodeAdmin view, QueueSettings queue, Query query) {
         this.view = view;
         this.queue = queue;
         groups = query.groups().isEmpty() ? EnumSet.allOf(ElementGroup.class) : query.groups();

@@ -7,12 +7,12 @@ import io.ngrid.management.content.ElementViews;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.ListBudget;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.ElementStore;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.Set;
 public final class SearchService implements SearchOperations {
     static final int MAX_TEXT = 1_000;
 
-    private final NodeView view;
+    private final NodeAdmin view;
     private final Searches searches;
     private final Actor actor;
 
-    public SearchService(NodeView view, Searches searches, Actor actor) {
+    public SearchService(NodeAdmin view, Searches searches, Actor actor) {
         this.view = view;
         this.searches = searches;
         this.actor = actor;

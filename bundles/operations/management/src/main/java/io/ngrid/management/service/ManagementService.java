@@ -22,17 +22,16 @@ import io.ngrid.spi.admin.Json;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.PolicyOperations;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.ScheduleOperations;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.TopicOperations;
 import io.ngrid.spi.callback.TaskTimer;
-import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
-import io.ngrid.spi.view.NodeView;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +43,7 @@ public final class ManagementService implements Management, AutoCloseable {
     private static final long EXPIRY_CHECK_SECONDS = 60;
     private static final long MAINTENANCE_SECONDS = 10;
 
-    private final NodeView view;
+    private final NodeAdmin view;
     private final NodeMonitoring monitoring;
     private final Gateways gateways = new Gateways();
     private final Json json = new JacksonJson();
@@ -53,19 +52,17 @@ public final class ManagementService implements Management, AutoCloseable {
     private final Container container;
 
     /** Starts the service in plain Java. */
-    public ManagementService(NodeView view) {
+    public ManagementService(NodeAdmin view) {
         this(view, Container.PLAIN);
     }
 
     /** Starts the service. */
-    public ManagementService(NodeView view, Container container) {
+    public ManagementService(NodeAdmin view, Container container) {
         this.view = view;
         this.container = container;
         FileChecks fileChecks = new FileChecks(container.etc());
         monitoring = new NodeMonitoring(view, container::refusals, fileChecks, gateways, Clock.systemUTC());
-        if (view instanceof ConditionHost host) {
-            host.reportConditions(monitoring::localConditions);
-        }
+        view.reportConditions(monitoring::localConditions);
         String node = view.status().node().value();
         view.completeConsumers(measured -> RemoteConsumers.complete(node, measured, gateways.all()));
         view.reportPolicies(() -> gateways.policies().map(Policies::digest).orElse(""));
@@ -153,9 +150,7 @@ public final class ManagementService implements Management, AutoCloseable {
         view.completeConsumers(UnaryOperator.identity());
         view.reportPolicies(() -> "");
         view.answerPeers(question -> "");
-        if (view instanceof ConditionHost host) {
-            host.reportConditions(List::of);
-        }
+        view.reportConditions(List::of);
         sampler.close();
         searches.close();
     }

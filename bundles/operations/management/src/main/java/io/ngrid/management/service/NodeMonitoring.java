@@ -6,21 +6,19 @@ import io.ngrid.management.findings.Findings;
 import io.ngrid.management.findings.LocalConditions;
 import io.ngrid.management.findings.ScheduleFindings;
 import io.ngrid.management.findings.Thresholds;
-import io.ngrid.management.operations.ScheduleService;
 import io.ngrid.management.status.Gateways;
 import io.ngrid.management.status.InitialCatchUp;
 import io.ngrid.management.status.QueueHistory;
 import io.ngrid.management.status.Summaries;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.GatewaySummary;
-import io.ngrid.spi.admin.KeyHost;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NodeSummary;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.admin.Sample;
 import io.ngrid.spi.admin.TopicSummary;
-import io.ngrid.spi.finding.ConditionHost;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.settings.RefusedFiles.Cause;
 import io.ngrid.spi.settings.RefusedFiles.Refusal;
@@ -32,7 +30,6 @@ import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.ScheduleView;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +47,7 @@ import java.util.stream.Stream;
 final class NodeMonitoring implements Monitoring {
     private static final Set<String> READINESS_CHECKS = Set.of("state", "leader");
 
-    private final NodeView view;
+    private final NodeAdmin view;
     private final Supplier<List<Refusal>> refusedFiles;
     private final FileChecks fileChecks;
     private final Gateways gateways;
@@ -60,7 +57,7 @@ final class NodeMonitoring implements Monitoring {
     private final Findings findings;
 
     NodeMonitoring(
-            NodeView view,
+            NodeAdmin view,
             Supplier<List<Refusal>> refusedFiles,
             FileChecks fileChecks,
             Gateways gateways,
@@ -69,13 +66,13 @@ final class NodeMonitoring implements Monitoring {
     }
 
     NodeMonitoring(
-            NodeView view,
+            NodeAdmin view,
             Supplier<List<Refusal>> refusedFiles,
             FileChecks fileChecks,
             Gateways gateways,
             Clock clock,
             Thresholds thresholds) {
-        this.findings = new Findings(thresholds, () -> view instanceof KeyHost host ? host.keyWaits() : Map.of());
+        this.findings = new Findings(thresholds, view::keyWaits);
         this.view = view;
         this.refusedFiles = refusedFiles;
         this.fileChecks = fileChecks;
@@ -178,8 +175,7 @@ final class NodeMonitoring implements Monitoring {
 
     /** The conditions of this node and its connected peers, by node ID. */
     private Map<String, List<NodeCondition>> conditions(NodeStatus status, List<NodeReport> reports) {
-        Map<String, List<NodeCondition>> byNode =
-                new HashMap<>(view instanceof ConditionHost host ? host.conditions() : Map.of());
+        Map<String, List<NodeCondition>> byNode = new HashMap<>(view.conditions());
         byNode.keySet().retainAll(Summaries.currentReports(status, reports).keySet());
         byNode.merge(
                 status.node().value(),
@@ -295,6 +291,6 @@ final class NodeMonitoring implements Monitoring {
 
     @Override
     public List<ScheduleView> schedules() {
-        return ScheduleService.inReplica(view);
+        return view.schedules().list();
     }
 }

@@ -12,8 +12,8 @@ import io.ngrid.json.JsonCodecs;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.MapOperations;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class KeyPagesTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node);
+        service = new ManagementService((NodeAdmin) node);
         maps = service.maps(new Actor("alice", Actor.Channel.HTTP));
     }
 
@@ -98,9 +98,10 @@ class KeyPagesTest {
     @Test
     void statusShowsAMapAsSoonAsItIsCreatedOrDeleted() {
         maps.create("new", Map.of());
-        assertThat(((NodeView) node).status().maps()).anyMatch(map -> map.name().equals("new"));
+        assertThat(((NodeAdmin) node).status().maps())
+                .anyMatch(map -> map.name().equals("new"));
         maps.delete("new", false);
-        assertThat(((NodeView) node).status().maps())
+        assertThat(((NodeAdmin) node).status().maps())
                 .noneMatch(map -> map.name().equals("new"));
     }
 

@@ -11,21 +11,29 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.Versioned;
+import io.ngrid.spi.admin.KeyBacklogs;
+import io.ngrid.spi.admin.KeyWaits;
+import io.ngrid.spi.admin.NodeAdmin;
+import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.ClusterEvent;
+import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.ElementStore;
+import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.Holder;
+import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.QueueResources;
+import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Stability;
 import io.ngrid.spi.view.Transferred;
@@ -36,14 +44,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory node for tests. */
-final class FakeView implements NodeView {
+final class FakeView implements NodeAdmin {
     /** Handles a call on a queue or map. */
     @FunctionalInterface
     interface Answers {
@@ -313,5 +326,125 @@ final class FakeView implements NodeView {
     @Override
     public String deleteKeptFiles(String directory) {
         throw new UnsupportedOperationException("deleteKeptFiles");
+    }
+
+    @Override
+    public NodeStatus statusNow() {
+        return status();
+    }
+
+    @Override
+    public Map<Figure, Long> figures() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<String, String> reachedLimits() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<String, KeyWaits> keyWaits() {
+        return Map.of();
+    }
+
+    @Override
+    public Optional<String> whyNeeded() {
+        return Optional.of("this view cannot tell");
+    }
+
+    @Override
+    public String olderNodes() {
+        return "";
+    }
+
+    @Override
+    public List<String> refusedFiles() {
+        return List.of();
+    }
+
+    @Override
+    public String stackTrace(String queue, long sequence) {
+        return "";
+    }
+
+    @Override
+    public NGridNode managedNode() {
+        return node();
+    }
+
+    @Override
+    public List<LatencyHistogram> histograms() {
+        return List.of();
+    }
+
+    @Override
+    public Optional<String> describeElement(String queue, byte[] body) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> describeValue(String map, byte[] value) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Map<Long, Holder> holders(String node, String queue, List<Long> sequences) {
+        return Map.of();
+    }
+
+    @Override
+    public CompletableFuture<String> askPeer(NodeId peer, String question) {
+        return CompletableFuture.completedFuture("");
+    }
+
+    @Override
+    public List<ElementStore.Stamped> damagedElements(String queue) {
+        return List.of();
+    }
+
+    @Override
+    public Map<String, List<NodeCondition>> conditions() {
+        return Map.of();
+    }
+
+    @Override
+    public KeyBacklogs keyBacklogs(String queue, int max) {
+        return new KeyBacklogs(0, 0, List.of());
+    }
+
+    @Override
+    public Schedules schedules() {
+        return (Schedules) proxy(Schedules.class, (method, _) -> switch (method) {
+            case "list" -> List.of();
+            default -> throw new NoSuchElementException();
+        });
+    }
+
+    @Override
+    public void completeConsumers(UnaryOperator<List<ConsumerReport>> completion) {}
+
+    @Override
+    public void reportPolicies(Supplier<String> digest) {}
+
+    @Override
+    public void answerPeers(UnaryOperator<String> answers) {}
+
+    @Override
+    public void reportConditions(Supplier<List<NodeCondition>> source) {}
+
+    @Override
+    public boolean canReadSchedule(String name, byte[] state) {
+        throw new UnsupportedOperationException("canReadSchedule");
+    }
+
+    @Override
+    public boolean attach(Runnable onClose) {
+        throw new UnsupportedOperationException("attach");
+    }
+
+    @Override
+    public void detach() {
+        throw new UnsupportedOperationException("detach");
     }
 }

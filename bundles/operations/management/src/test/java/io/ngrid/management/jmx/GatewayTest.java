@@ -20,12 +20,12 @@ import io.ngrid.spi.admin.ConnectionOperations;
 import io.ngrid.spi.admin.ConnectionSummary;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueSummary;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.HealthCheck;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.FakeTlsGateway;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -70,7 +70,7 @@ class GatewayTest {
                 .with(config -> config.durability(Durability.OS))
                 .start()
                 .awaitReady();
-        nodes.all().forEach(node -> services.add(new ManagementService((NodeView) node)));
+        nodes.all().forEach(node -> services.add(new ManagementService((NodeAdmin) node)));
         ServerRegistry registry = new ServerRegistry(MBeanServerFactory.newMBeanServer());
         registry.add(server);
         beans = new NodeBeans(services.get(0), registry, registry);
@@ -290,13 +290,13 @@ class GatewayTest {
         services.get(1).close();
         try {
             assertThat(bean.findConnections("")).contains("connections of node-2 are missing", "not running");
-            ((NodeView) nodes.node(2)).answerPeers(question -> {
+            ((NodeAdmin) nodes.node(2)).answerPeers(question -> {
                 throw new IllegalStateException("no answer");
             });
             assertThatThrownBy(() -> services.get(0).connections(ANN).close("fake-1@node-2"))
                     .isInstanceOf(OutcomeUnknownException.class);
         } finally {
-            services.set(1, new ManagementService((NodeView) nodes.node(2)));
+            services.set(1, new ManagementService((NodeAdmin) nodes.node(2)));
         }
     }
 

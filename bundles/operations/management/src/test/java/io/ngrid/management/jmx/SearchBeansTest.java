@@ -18,7 +18,7 @@ import io.ngrid.management.MapMXBean;
 import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ class SearchBeansTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node);
+        service = new ManagementService((NodeAdmin) node);
     }
 
     @AfterAll
@@ -77,7 +77,7 @@ class SearchBeansTest {
                 {"queue":"traced.dlq","deadLetterOf":"traced","element":"a","reason":"why","stackTrace":"Error\\n at \\u001b[2J"}
                 {"queue":"traced.dlq","deadLetterOf":"traced","element":"b","reason":"why"}
                 """;
-        ((NodeView) node).importLines(Files.writeString(directory.resolve("import"), lines), false, line -> {});
+        ((NodeAdmin) node).importLines(Files.writeString(directory.resolve("import"), lines), false, line -> {});
         QueueMXBean bean = queue("traced");
         long first = node.queue("traced", Codecs.string())
                 .admin()

@@ -13,7 +13,7 @@ import io.ngrid.management.QueueMXBean;
 import io.ngrid.management.TopicMXBean;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class TopicBeansTest {
                         .port(Ports.free(1)[0])
                         .dataDirectory(directory)
                         .build());
-                ManagementService service = new ManagementService((NodeView) node);
+                ManagementService service = new ManagementService((NodeAdmin) node);
                 NodeBeans beans = new NodeBeans(service, registry, registry)) {
             await().atMost(Timeouts.HANG).until(node::canServe);
             Runnable refresh = () -> {

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.LockView;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -40,8 +40,8 @@ class InstallationGuardTest {
         cluster.close();
     }
 
-    private NodeView view(int number) {
-        return (NodeView) cluster.node(number);
+    private NodeAdmin view(int number) {
+        return (NodeAdmin) cluster.node(number);
     }
 
     private void awaitSpare(int number, int voters) {

@@ -7,6 +7,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.SearchOperations;
 import io.ngrid.spi.admin.SearchOperations.Action;
 import io.ngrid.spi.admin.SearchOperations.Phase;
@@ -15,7 +16,6 @@ import io.ngrid.spi.admin.SearchOperations.Status;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.ElementStore;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
@@ -113,30 +113,32 @@ class BulkActionTest {
         }
     }
 
-    private NodeView disturbed(Runnable disturbance) {
+    private NodeAdmin disturbed(Runnable disturbance) {
         ClassLoader loader = getClass().getClassLoader();
         AtomicInteger batches = new AtomicInteger();
-        return (NodeView) Proxy.newProxyInstance(loader, new Class<?>[] {NodeView.class}, (view, method, arguments) -> {
-            Object result = method.invoke(view(), arguments);
-            if (!(result instanceof ElementStore store)) {
-                return result;
-            }
-            return Proxy.newProxyInstance(loader, new Class<?>[] {ElementStore.class}, (proxy, call, values) -> {
-                if (!call.getName().equals("change")) {
-                    return call.invoke(store, values);
-                }
-                @SuppressWarnings("unchecked")
-                List<ElementStore.Stamped> batch = (List<ElementStore.Stamped>) values[2];
-                if (!batch.isEmpty() && batches.incrementAndGet() == 2) {
-                    disturbance.run();
-                }
-                return store.change((ElementStore.Change) values[0], (String) values[1], batch);
-            });
-        });
+        return (NodeAdmin) Proxy.newProxyInstance(
+                loader, new Class<?>[] {NodeAdmin.class}, (view, method, arguments) -> {
+                    Object result = method.invoke(view(), arguments);
+                    if (!(result instanceof ElementStore store)) {
+                        return result;
+                    }
+                    return Proxy.newProxyInstance(
+                            loader, new Class<?>[] {ElementStore.class}, (proxy, call, values) -> {
+                                if (!call.getName().equals("change")) {
+                                    return call.invoke(store, values);
+                                }
+                                @SuppressWarnings("unchecked")
+                                List<ElementStore.Stamped> batch = (List<ElementStore.Stamped>) values[2];
+                                if (!batch.isEmpty() && batches.incrementAndGet() == 2) {
+                                    disturbance.run();
+                                }
+                                return store.change((ElementStore.Change) values[0], (String) values[1], batch);
+                            });
+                });
     }
 
-    private NodeView view() {
-        return (NodeView) nodes.node(1);
+    private NodeAdmin view() {
+        return (NodeAdmin) nodes.node(1);
     }
 
     private DistributedQueue<String> queue(String name) {

@@ -21,6 +21,7 @@ import io.ngrid.management.service.ManagementService;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations;
@@ -32,7 +33,6 @@ import io.ngrid.spi.admin.SearchOperations.Query;
 import io.ngrid.spi.admin.SearchOperations.Status;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -87,7 +87,7 @@ class SearchTest {
     }
 
     private NGridNode node;
-    private NodeView view;
+    private NodeAdmin view;
     private ManagementService service;
     private SearchOperations searches;
     private QueueOperations queues;
@@ -100,7 +100,7 @@ class SearchTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        view = (NodeView) node;
+        view = (NodeAdmin) node;
         service = new ManagementService(view);
         searches = service.searches(ALICE);
         queues = service.queues(ALICE);

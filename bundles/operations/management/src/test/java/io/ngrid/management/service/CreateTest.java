@@ -15,10 +15,10 @@ import io.ngrid.management.operations.QueueService;
 import io.ngrid.management.operations.SettingsLock;
 import io.ngrid.management.operations.SettingsText;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -183,8 +183,8 @@ class CreateTest {
 
     @Test
     void createOnALaggingNodeSeesWhatExists() {
-        NodeView forQueue = lagging(3);
-        NodeView forMap = lagging(3);
+        NodeAdmin forQueue = lagging(3);
+        NodeAdmin forMap = lagging(3);
         queues.create("unseen", Map.of());
         maps.create("unseen", Map.of());
 
@@ -200,8 +200,8 @@ class CreateTest {
     void setOnALaggingNodeKeepsAnEarlierChange() {
         queues.create("set", Map.of());
         maps.create("set", Map.of());
-        NodeView forQueue = lagging(3);
-        NodeView forMap = lagging(3);
+        NodeAdmin forQueue = lagging(3);
+        NodeAdmin forMap = lagging(3);
         queues.set("set", Map.of("capacity", "5"));
         maps.set("set", Map.of("value.codec", "bytes"));
 
@@ -216,7 +216,7 @@ class CreateTest {
     void readsAndWritesOnALaggingNodeRestoreNoRemovedSetting() {
         queues.create("stale", Map.of("element.ttl", "1h"));
         maps.create("stale", Map.of("ttl", "1h"));
-        NodeView lagging = lagging(Integer.MAX_VALUE);
+        NodeAdmin lagging = lagging(Integer.MAX_VALUE);
         queues.set("stale", Map.of("element.ttl", "none"));
         maps.set("stale", Map.of("ttl", "none"));
         view(1).statusNow();
@@ -248,13 +248,13 @@ class CreateTest {
         assertThat(runs).hasValue(0);
     }
 
-    private static NodeView view(int node) {
-        return (NodeView) nodes.all().get(node);
+    private static NodeAdmin view(int node) {
+        return (NodeAdmin) nodes.all().get(node);
     }
 
     /** The second node, which shows its current replica until it has been asked to catch up a number of times. */
-    private static NodeView lagging(int attempts) {
-        NodeView view = view(1);
+    private static NodeAdmin lagging(int attempts) {
+        NodeAdmin view = view(1);
         view.statusNow();
         List<QueueSettings> queues = view.node().queues();
         List<MapSettings> maps = view.node().maps();
@@ -274,7 +274,7 @@ class CreateTest {
                     default -> null;
                 };
         NGridNode node = overriding(NGridNode.class, view.managedNode(), replica);
-        return overriding(NodeView.class, view, (method, args) -> {
+        return overriding(NodeAdmin.class, view, (method, args) -> {
             asked.addAndGet(method.equals("statusNow") ? 1 : 0);
             return method.equals("managedNode") ? node : replica.apply(method, args);
         });

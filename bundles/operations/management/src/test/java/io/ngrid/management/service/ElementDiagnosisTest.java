@@ -14,10 +14,10 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.ElementView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator sees of blocked, failing and held elements, on a real node. */
 class ElementDiagnosisTest {
     private static NGridNode node;
-    private static NodeView view;
+    private static NodeAdmin view;
     private static ManagementService service;
     private static QueueOperations queues;
 
@@ -43,7 +43,7 @@ class ElementDiagnosisTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        view = (NodeView) node;
+        view = (NodeAdmin) node;
         service = new ManagementService(view);
         queues = service.queues(new Actor("alice", Actor.Channel.HTTP));
     }

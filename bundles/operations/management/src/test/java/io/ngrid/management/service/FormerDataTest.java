@@ -9,9 +9,9 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.ClusterOperations;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -58,7 +58,7 @@ class FormerDataTest {
         Files.createDirectories(data.resolve("before-setup-partial/kept-12345678/group-0"));
 
         try (NGridNode node = start(data);
-                ManagementService service = new ManagementService((NodeView) node)) {
+                ManagementService service = new ManagementService((NodeAdmin) node)) {
             await().atMost(Timeouts.HANG)
                     .untilAsserted(() -> assertThat(reported(service)).isEqualTo(REPORTED));
             ClusterOperations cluster = service.cluster(new Actor("alice", Actor.Channel.SHELL));
@@ -85,7 +85,7 @@ class FormerDataTest {
 
         try (NGridNode node = start(live)) {
             for (String directory : List.of("given-up/live", "given-up/other")) {
-                assertThatIllegalArgumentException().isThrownBy(() -> ((NodeView) node).deleteKeptFiles(directory));
+                assertThatIllegalArgumentException().isThrownBy(() -> ((NodeAdmin) node).deleteKeptFiles(directory));
             }
         }
         assertThat(data.resolve("other/group-0/log")).isNotEmptyDirectory();

@@ -16,10 +16,10 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.KeyBacklogs;
 import io.ngrid.spi.admin.KeyBacklogs.Backlog;
 import io.ngrid.spi.admin.KeyBacklogs.Cause;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class KeyBacklogsTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node);
+        service = new ManagementService((NodeAdmin) node);
         queues = service.queues(new Actor("alice", Actor.Channel.HTTP));
     }
 

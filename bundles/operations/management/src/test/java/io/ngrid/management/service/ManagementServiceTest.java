@@ -18,11 +18,11 @@ import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.HealthCheck;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -53,7 +53,7 @@ class ManagementServiceTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node);
+        service = new ManagementService((NodeAdmin) node);
         queues = service.queues(ALICE);
     }
 

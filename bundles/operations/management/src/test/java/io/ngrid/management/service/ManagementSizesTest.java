@@ -11,12 +11,12 @@ import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.MapOperations;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ConsumerReport;
 import io.ngrid.spi.view.Latency;
 import io.ngrid.spi.view.NodeReport;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Views;
 import java.nio.file.Path;
@@ -42,14 +42,14 @@ class ManagementSizesTest {
     @AutoClose
     private ManagementService service;
 
-    private NodeView local;
-    private NodeView peer;
+    private NodeAdmin local;
+    private NodeAdmin peer;
 
     @BeforeEach
     void start(@TempDir Path directory) {
         cluster = new TestCluster(directory, 2, NGridNodes::start).start().awaitReady();
-        local = (NodeView) cluster.node(1);
-        peer = (NodeView) cluster.node(2);
+        local = (NodeAdmin) cluster.node(1);
+        peer = (NodeAdmin) cluster.node(2);
         service = new ManagementService(local);
     }
 

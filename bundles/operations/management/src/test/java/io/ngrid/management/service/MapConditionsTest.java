@@ -16,10 +16,10 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.MapOperations;
 import io.ngrid.spi.admin.MapSummary;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class MapConditionsTest {
                 .with(config -> config.mapsMemoryMax(LIMIT))
                 .start()
                 .awaitReady();
-        service = new ManagementService((NodeView) cluster.node(1));
+        service = new ManagementService((NodeAdmin) cluster.node(1));
         maps = service.maps(new Actor("alice", Actor.Channel.HTTP));
     }
 
@@ -160,7 +160,7 @@ class MapConditionsTest {
         maps.clear("large");
         await().until(() -> findings("maps-memory").isEmpty());
         map("large").put("accepted", "v");
-        assertThat(((NodeView) cluster.node(1)).events())
+        assertThat(((NodeAdmin) cluster.node(1)).events())
                 .filteredOn(event -> event.action().equals("map-clear"))
                 .extracting(ClusterEvent::result)
                 .containsExactly("cleared; it held 2 entries");

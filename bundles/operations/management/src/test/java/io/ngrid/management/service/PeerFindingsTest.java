@@ -9,12 +9,12 @@ import io.ngrid.api.ClientGateway;
 import io.ngrid.management.operations.Container;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.Finding;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.finding.FindingType;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.gateway.GatewayHealth;
 import io.ngrid.spi.settings.RefusedFiles.Cause;
 import io.ngrid.spi.settings.RefusedFiles.Refusal;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
@@ -51,7 +51,7 @@ class PeerFindingsTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         cluster = new TestCluster(directory, 2, NGridNodes::start).start().awaitReady();
-        first = new ManagementService((NodeView) cluster.node(1), new Container() {
+        first = new ManagementService((NodeAdmin) cluster.node(1), new Container() {
             @Override
             public List<Refusal> refusals() {
                 return refusals;
@@ -62,7 +62,7 @@ class PeerFindingsTest {
                 return etc;
             }
         });
-        second = new ManagementService((NodeView) cluster.node(2));
+        second = new ManagementService((NodeAdmin) cluster.node(2));
     }
 
     @AfterEach

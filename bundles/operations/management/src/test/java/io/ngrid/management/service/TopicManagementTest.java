@@ -21,6 +21,7 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.ElementView;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.QueueSummary;
@@ -29,7 +30,6 @@ import io.ngrid.spi.settings.RefusedFiles.Cause;
 import io.ngrid.spi.settings.RefusedFiles.Refusal;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.ClusterEvent;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Observes;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -63,7 +63,7 @@ class TopicManagementTest {
                 .dataDirectory(directory)
                 .build());
         await().atMost(Timeouts.HANG).until(node::canServe);
-        service = new ManagementService((NodeView) node);
+        service = new ManagementService((NodeAdmin) node);
         monitoring = service.monitoring();
         queues = service.queues(ALICE);
         topics = service.topics(ALICE);
@@ -301,7 +301,7 @@ class TopicManagementTest {
     @Test
     void aRefusedListenerHasItsOwnFindingAndLeavesTheNodeReady() {
         service.close();
-        service = new ManagementService((NodeView) node, new Container() {
+        service = new ManagementService((NodeAdmin) node, new Container() {
             @Override
             public List<Refusal> refusals() {
                 return List.of(new Refusal(Cause.LISTENER, "listener com.acme.Billing: no such topic"));

@@ -4,7 +4,7 @@ import io.ngrid.management.findings.FileChecks;
 import io.ngrid.management.findings.Thresholds;
 import io.ngrid.management.status.Gateways;
 import io.ngrid.spi.admin.Monitoring;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.time.Clock;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
 public final class FastMonitoring {
     private FastMonitoring() {}
 
-    public static Monitoring of(NodeView view) {
+    public static Monitoring of(NodeAdmin view) {
         return new NodeMonitoring(
                 view,
                 List::of,

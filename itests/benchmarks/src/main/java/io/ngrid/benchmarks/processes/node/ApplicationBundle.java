@@ -22,13 +22,13 @@ public final class ApplicationBundle {
     /** Named by text, because the OSGi API that it needs is only in the container. */
     private static final String LOOP = ApplicationBundle.class.getPackageName() + ".KarafLoop";
 
-    private static final List<String> IMPORTS =
-            List.of("io.ngrid.api", "io.ngrid.spi.view", "javax.management", "org.osgi.framework");
+    private static final List<String> IMPORTS = List.of(
+            "io.ngrid.api", "io.ngrid.spi.admin", "io.ngrid.spi.view", "javax.management", "org.osgi.framework");
 
     private static final String DESCRIPTOR = """
             <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="bench" immediate="true" init="3">
               <reference name="service" interface="%s" target="%s" parameter="1"/>
-              <reference name="node" interface="io.ngrid.spi.view.NodeView" parameter="2"/>
+              <reference name="node" interface="io.ngrid.spi.admin.NodeAdmin" parameter="2"/>
               <implementation class="%s"/>
             </scr:component>
             """;

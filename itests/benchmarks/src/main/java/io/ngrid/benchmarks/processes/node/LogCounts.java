@@ -1,7 +1,7 @@
 package io.ngrid.benchmarks.processes.node;
 
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -19,7 +19,7 @@ public record LogCounts(long entries, long fsyncs) {
     private static final Duration POLL = Duration.ofMillis(5);
 
     /** Waits until the log is synced and has stopped growing, because acknowledgements follow the calls that cause them. */
-    public static LogCounts of(NodeView node) {
+    public static LogCounts of(NodeAdmin node) {
         long start = System.nanoTime();
         long previous = -1;
         while (System.nanoTime() - start < TIMEOUT.toNanos()) {

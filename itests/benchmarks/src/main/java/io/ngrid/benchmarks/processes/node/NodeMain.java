@@ -8,7 +8,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.benchmarks.cluster.CommandLoop;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import java.nio.file.Path;
 import org.apache.activemq.ActiveMQConnectionMetaData;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
@@ -58,7 +58,7 @@ public final class NodeMain {
 
     /** Executes {@link Command}s on an NGrid node. */
     public static CommandLoop.Handler commands(NGridNode node) {
-        NodeMonitor monitor = new NodeMonitor((NodeView) node);
+        NodeMonitor monitor = new NodeMonitor((NodeAdmin) node);
         Stamps stamps = new Stamps(node);
         return new Commands(name -> endpoint(node, name), command -> switch (command) {
             case SERVE_AMQP -> String.valueOf(serveAmqp(node));
@@ -71,7 +71,6 @@ public final class NodeMain {
     /** Starts an AMQP server on loopback, and returns its port. */
     public static int serveAmqp(NGridNode node) {
         AmqpConfig config = AmqpConfig.builder()
-                .host("127.0.0.1")
                 .port(0)
                 .authenticator(Authenticator.of(GUEST, GUEST, "admin"))
                 .build();

@@ -1,15 +1,15 @@
 package io.ngrid.benchmarks.processes.node;
 
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.util.function.Function;
 
 /** Answers the commands about an NGrid node. */
 public final class NodeMonitor implements Function<Command, String> {
-    private final NodeView node;
+    private final NodeAdmin node;
 
     /** Answers for the given node. */
-    public NodeMonitor(NodeView node) {
+    public NodeMonitor(NodeAdmin node) {
         this.node = node;
     }
 

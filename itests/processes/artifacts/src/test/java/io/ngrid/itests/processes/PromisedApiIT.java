@@ -26,9 +26,10 @@ import org.junit.jupiter.api.Test;
 
 /** Programs that were compiled against the last release link with this one, unless they use a {@linkplain RemovedMembers removed member}. Compares the jars with japicmp. */
 class PromisedApiIT {
-    private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
-            + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+|jmx\\.[^.]+|jms\\.client\\.[^.]+"
-            + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|SalvageReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
+    private static final String PROMISED =
+            "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.(NodeView|BrokenLock|Figure|Selection)[^.]*"
+                    + "|amqp\\.[^.]+|amqp\\.server\\.AmqpServers|testing\\.[^.]+|jmx\\.[^.]+|jms\\.client\\.[^.]+"
+                    + "|json\\.JsonCodecs|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|SalvageReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
 
     @Test
     void thisBuildLacksOnlyTheListedMembersOfTheLastRelease() throws IOException {
@@ -60,6 +61,10 @@ class PromisedApiIT {
                 .getExcludes()
                 .add(new JavadocLikeBehaviorFilter("io.ngrid.jmx.NGridManagement#monitoring()"));
         options.getFilters().getExcludes().add(new JavadocLikeBehaviorFilter("io.ngrid.jmx.NGridManagement#service()"));
+        // This method is public only for the other packages of the AMQP server.
+        options.getFilters()
+                .getExcludes()
+                .add(new JavadocLikeBehaviorFilter("io.ngrid.amqp.AmqpConfig#get(io.ngrid.amqp.settings.AmqpOption)"));
         List<JApiClass> promised = new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
                         .filter(type -> type.getFullyQualifiedName().matches(PROMISED))

@@ -9,7 +9,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NQueue;
 import io.ngrid.storage.NQueueOptions;
@@ -62,9 +62,9 @@ public final class ManyFiles {
         try (NGridNode node = start(1, "first")) {
             forAll(queue -> node.queue("q" + queue, Codecs.string()).offerAsync("element-" + queue));
             done("filled");
-            ((NodeView) node).backup(directory.resolve("backup"), line -> {});
+            ((NodeAdmin) node).backup(directory.resolve("backup"), line -> {});
             done("checkpoint and backup");
-            assertThat(((NodeView) node).verify().corrupt()).isZero();
+            assertThat(((NodeAdmin) node).verify().corrupt()).isZero();
         }
         try (NioDisk disk = NioDisk.readOnly(directory.resolve("first"))) {
             assertThat(new DirectoryCheck(disk, file -> {})
@@ -103,7 +103,7 @@ public final class ManyFiles {
         done("restored");
         try (NGridNode leader = start(1, "restored");
                 NGridNode joining = start(2, "joining")) {
-            NodeView view = (NodeView) joining;
+            NodeAdmin view = (NodeAdmin) joining;
             await().atMost(LONG).until(() -> view.status().applied().checkpointIndex() > 0);
             assertThat(view.verify().corrupt()).isZero();
             assertThat(directory

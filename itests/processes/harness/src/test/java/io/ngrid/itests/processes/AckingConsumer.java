@@ -7,7 +7,6 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -116,12 +115,11 @@ final class AckingConsumer implements Runnable {
 
     /** Returns the numbers of offered, acknowledged and remaining elements of a queue. */
     static String counts(NGridNode node, String name) {
-        return ((NodeView) node)
-                .status().queues().stream()
-                        .filter(queue -> queue.name().equals(name))
-                        .map(AckingConsumer::counts)
-                        .findAny()
-                        .orElse("0 0 0");
+        return NodeAccess.of(node).status().queues().stream()
+                .filter(queue -> queue.name().equals(name))
+                .map(AckingConsumer::counts)
+                .findAny()
+                .orElse("0 0 0");
     }
 
     private static String counts(NodeStatus.QueueView queue) {

@@ -15,7 +15,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -118,7 +117,7 @@ final class ChangedAtLevel10 {
     }
 
     void transferBeforeDeadlines(String name, String leader) {
-        ((NodeView) node).transferLeadership(new NodeId(leader));
+        NodeAccess.of(node).transferLeadership(new NodeId(leader));
         assertThat(node.queue(name, Codecs.string()))
                 .as("ready elements after the transfer")
                 .isEmpty();

@@ -12,7 +12,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.json.JsonCodecs;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -88,9 +87,9 @@ final class ClusterDump {
 
     /** The published status may be a second old, so this waits for a newer one. */
     private static void awaitAllApplied(NGridNode node) {
-        long before = ((NodeView) node).status().activity().uptimeMillis();
+        long before = NodeAccess.of(node).status().activity().uptimeMillis();
         await().atMost(Timeouts.HANG).pollInterval(Duration.ofMillis(10)).until(() -> {
-            NodeStatus status = ((NodeView) node).status();
+            NodeStatus status = NodeAccess.of(node).status();
             return status.activity().uptimeMillis() > before
                     && status.applied().index() == status.log().lastIndex();
         });
@@ -102,7 +101,7 @@ final class ClusterDump {
         if (size == 0 && settings.name().endsWith(".dlq")) {
             return; // from feature level 4 on, every queue has one
         }
-        NodeStatus.QueueView view = view(((NodeView) node).status(), settings.name());
+        NodeStatus.QueueView view = view(NodeAccess.of(node).status(), settings.name());
         lines.add("queue " + settings.name() + " codec=" + settings.codec() + " classes=" + simple(settings.classes())
                 + " capacity=" + settings.capacity() + " full.policy=" + settings.fullPolicy() + " size=" + size
                 + " offered=" + view.offered() + " polled=" + view.polled());

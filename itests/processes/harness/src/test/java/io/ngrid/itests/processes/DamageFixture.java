@@ -15,7 +15,6 @@ import io.ngrid.api.LossPolicy;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -131,10 +130,9 @@ final class DamageFixture {
     }
 
     private List<Long> damaged(String name) {
-        return ((NodeView) node)
-                .damagedElements(name).stream()
-                        .map(element -> element.sequence())
-                        .toList();
+        return NodeAccess.of(node).damagedElements(name).stream()
+                .map(element -> element.sequence())
+                .toList();
     }
 
     private List<String> drain(String name) {

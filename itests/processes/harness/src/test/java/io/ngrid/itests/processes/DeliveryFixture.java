@@ -15,7 +15,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.List;
 
@@ -197,7 +196,7 @@ final class DeliveryFixture {
     }
 
     private NodeStatus.DeliveryView counts(DistributedQueue<?> queue) {
-        return ClusterDump.view(((NodeView) node).statusNow(), queue.name()).deliveries();
+        return ClusterDump.view(NodeAccess.of(node).statusNow(), queue.name()).deliveries();
     }
 
     /** Offers an element to a queue that has no ready element, and receives it. */

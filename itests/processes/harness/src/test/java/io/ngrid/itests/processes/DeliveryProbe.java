@@ -11,7 +11,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ final class DeliveryProbe {
 
     static List<String> of(NGridNode node) throws InterruptedException {
         DeliveryProbe probe = new DeliveryProbe(node);
-        NodeStatus status = ((NodeView) node).statusNow();
+        NodeStatus status = NodeAccess.of(node).statusNow();
         for (QueueSettings queue : node.queues()) {
             if (status.deadLetterQueues().stream().noneMatch(dead -> dead.name().equals(queue.name()))) {
                 probe.queue(queue, ClusterDump.view(status, queue.name()).deliveries());
@@ -61,7 +60,7 @@ final class DeliveryProbe {
         lines.add("waiting " + name + " delayed=" + counts.delayed() + " dead=" + counts.dead());
         lines.add("totals " + name + " acked=" + counts.acked() + " expired=" + counts.expired() + " dropped="
                 + counts.dropped() + " redelivered=" + counts.redelivered());
-        ((NodeView) node)
+        NodeAccess.of(node)
                 .held(name)
                 .forEach(held -> lines.add("in-flight " + name + " sequence=" + held.sequence() + " attempt="
                         + held.attempt() + " node=" + held.node()));

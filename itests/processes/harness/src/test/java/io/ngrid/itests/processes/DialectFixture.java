@@ -28,7 +28,7 @@ final class DialectFixture {
 
     DialectFixture(NGridNode node, String prefix) {
         this.node = node;
-        this.schedules = ((Schedules.Host) node).schedules();
+        this.schedules = NodeAccess.of(node).schedules();
         this.queue = node.queue(QueueSettings.of(prefix + "-scheduled", "string"), Codecs.string());
         this.prefix = prefix;
     }
@@ -55,11 +55,10 @@ final class DialectFixture {
     }
 
     static List<String> probe(NGridNode node) {
-        return ((Schedules.Host) node)
-                .schedules().list().stream()
-                        .map(view -> "schedule " + view.name() + " dialect=" + view.dialect() + " dropped="
-                                + view.lastDroppedMillis())
-                        .toList();
+        return NodeAccess.of(node).schedules().list().stream()
+                .map(view -> "schedule " + view.name() + " dialect=" + view.dialect() + " dropped="
+                        + view.lastDroppedMillis())
+                .toList();
     }
 
     private void declare(String suffix, String cron, Schedule.Dialect dialect) {

@@ -24,7 +24,6 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.message.ClientRequest;
-import io.ngrid.spi.view.NodeView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +130,7 @@ final class LimitsFixture {
         String traced = prefix + "-traced";
         QueueAdmin<String> admin = node.queue(traced, Codecs.string()).admin();
         for (QueueElement<String> letter : admin.list(ElementState.DEAD, 0, 10).elements()) {
-            String trace = ((NodeView) node).stackTrace(traced, letter.sequence());
+            String trace = NodeAccess.of(node).stackTrace(traced, letter.sequence());
             lines.add("stack-trace " + traced + " " + letter.element() + ": "
                     + trace.lines().findFirst().orElseThrow() + ", " + ClusterDump.text(trace.getBytes(UTF_8)));
         }

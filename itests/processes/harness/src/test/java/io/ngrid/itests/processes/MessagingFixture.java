@@ -139,7 +139,7 @@ final class MessagingFixture {
     /** A temporary queue that remained in the fixtures would expire during a test. */
     void outlastTemporaryQueues() {
         await().atMost(PlainCluster.LONG)
-                .until(() -> ((NodeView) node).statusNow().temporaryQueues().isEmpty());
+                .until(() -> NodeAccess.of(node).statusNow().temporaryQueues().isEmpty());
     }
 
     private DistributedQueue<String> queue(String suffix) {

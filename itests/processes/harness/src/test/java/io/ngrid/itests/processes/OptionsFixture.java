@@ -16,7 +16,6 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.json.JsonCodecs;
-import io.ngrid.spi.view.NodeView;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,7 +151,7 @@ final class OptionsFixture {
 
     /** The held lock is never closed: its process is killed. */
     private void locks() {
-        ((NodeView) node).raiseTokens(1_000);
+        NodeAccess.of(node).raiseTokens(1_000);
         HeldLock held = node.lock(prefix + "-held", DistributedLock.MAX_LEASE)
                 .tryAcquire()
                 .orElseThrow();

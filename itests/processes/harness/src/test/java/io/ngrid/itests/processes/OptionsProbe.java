@@ -10,7 +10,6 @@ import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueAdmin;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.view.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -83,7 +82,7 @@ final class OptionsProbe {
     }
 
     private void locks() {
-        ((NodeView) node)
+        NodeAccess.of(node)
                 .locks()
                 .forEach(lock -> lines.add("holder " + lock.name() + " token=" + lock.token() + " node=" + lock.node()
                         + " lease=" + lock.leaseMillis()));

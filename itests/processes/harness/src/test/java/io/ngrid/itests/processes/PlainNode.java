@@ -9,7 +9,6 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.node.NodesOnLanes;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -218,11 +217,11 @@ public final class PlainNode {
     }
 
     /** Runs on a separate thread, because other commands may arrive before the change completes. */
-    private void change(Function<NodeView, String> change) {
+    private void change(Function<NodeAccess, String> change) {
         Thread thread = new Thread(
                 () -> {
                     try {
-                        print("changed " + change.apply((NodeView) node));
+                        print("changed " + change.apply(NodeAccess.of(node)));
                     } catch (IllegalStateException | NGridException e) {
                         print("refused " + e.getMessage());
                     }
@@ -233,7 +232,7 @@ public final class PlainNode {
     }
 
     private NodeStatus status() {
-        return ((NodeView) node).status();
+        return NodeAccess.of(node).status();
     }
 
     /** The node's own version, followed by {@code id=version} for each peer. */

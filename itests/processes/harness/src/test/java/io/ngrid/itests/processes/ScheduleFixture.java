@@ -31,7 +31,7 @@ final class ScheduleFixture {
 
     ScheduleFixture(NGridNode node, String prefix) {
         this.node = node;
-        this.schedules = ((Schedules.Host) node).schedules();
+        this.schedules = NodeAccess.of(node).schedules();
         this.queue = node.queue(QueueSettings.of(prefix + "-scheduled", "string"), Codecs.string());
         this.prefix = prefix;
     }

@@ -367,7 +367,7 @@ public final class StatusBuilder {
         return reachedLimits.get();
     }
 
-    /** See {@link io.ngrid.spi.admin.KeyHost#keyWaits}. Any thread but the event loop may call it [Q35]. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#keyWaits}. Any thread but the event loop may call it [Q35]. */
     public Map<String, KeyWaits> keyWaits() {
         return keyWaits.get();
     }
