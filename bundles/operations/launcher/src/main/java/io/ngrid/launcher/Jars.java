@@ -51,11 +51,12 @@ final class Jars {
         return jars;
     }
 
-    /** The jars of NGrid's API, its SPI, and these further bundles. */
+    /** The jars of NGrid's API, its SPI, these further bundles, and its runtime, which a container lacks after a downgrade to 1.12.0. */
     List<String> ngrid(String... names) throws FileNotFoundException {
-        return required(Stream.concat(Stream.of("api", "spi"), Stream.of(names))
+        List<String> jars = required(Stream.concat(Stream.of("api", "spi"), Stream.of(names))
                 .map(name -> "io/ngrid/ngrid-" + name)
                 .toArray(String[]::new));
+        return Stream.concat(jars.stream(), optional("io/ngrid/ngrid-runtime")).toList();
     }
 
     /** Kryo is NGrid's bundle, or the original ones if another feature brought them. */
