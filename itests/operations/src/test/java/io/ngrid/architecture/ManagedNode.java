@@ -20,11 +20,11 @@ import io.ngrid.api.TemporaryQueue;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.gateway.Policies;
 import io.ngrid.spi.gateway.Policy;
 import io.ngrid.spi.gateway.PolicyHolder;
 import io.ngrid.spi.settings.ConfigFile;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.FakeGateway;
@@ -56,8 +56,10 @@ final class ManagedNode implements AutoCloseable {
         SETTINGS,
         DELETION,
         LOCKS,
-        /** Every restore raises the fencing tokens. To choose their floor is also a change of the locks. */
+        /** Every restore raises the fencing tokens. */
         TOKENS,
+        /** The caller has chosen a floor for the tokens. The effect is its audit event, which a floor that raises nothing leaves too. */
+        TOKEN_FLOOR,
         CONNECTIONS,
         /** A single node refuses most of these changes, so the effect is that the request has reached it and is audited. */
         CLUSTER
@@ -85,7 +87,7 @@ final class ManagedNode implements AutoCloseable {
 
     private record State(Map<String, Map<Effect, Object>> objects, Map<Effect, Object> others) {}
 
-    final NodeView view;
+    final NodeAdmin view;
     final FakeGateway gateway = new GatewayWithPolicy();
     private final NGridNode node;
     private final Path directory;
@@ -98,7 +100,7 @@ final class ManagedNode implements AutoCloseable {
 
     ManagedNode(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        view = (NodeView) NGridNodes.start(Timeouts.config()
+        view = (NodeAdmin) NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(Ports.free(1)[0])
                 .durability(Durability.OS)
@@ -219,7 +221,7 @@ final class ManagedNode implements AutoCloseable {
     }
 
     private Schedules schedules() {
-        return ((Schedules.Host) view).schedules();
+        return view.schedules();
     }
 
     private List<MapSettings> maps() {
@@ -271,11 +273,11 @@ final class ManagedNode implements AutoCloseable {
                                 .filter(event -> event.action().equals("element-delete-damaged"))
                                 .toList(),
                         Effect.LOCKS,
-                        List.of(
-                                locks,
-                                view.events().stream()
-                                        .filter(event -> event.action().equals("lock-floor") && event.succeeded())
-                                        .toList()),
+                        locks,
+                        Effect.TOKEN_FLOOR,
+                        view.events().stream()
+                                .filter(event -> event.action().equals("lock-floor") && event.succeeded())
+                                .toList(),
                         Effect.TOKENS,
                         tokens,
                         Effect.CONNECTIONS,
