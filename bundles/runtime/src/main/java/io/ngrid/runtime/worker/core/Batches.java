@@ -60,6 +60,9 @@ final class Batches {
         if (max > 1 && !elements.isEmpty()) {
             prefetch.isIsolating = elements.stream().anyMatch(element -> suspects.contains(element.id));
         }
+        if (agent.open != null && !agent.open.prune()) { // its elements can end while a receive waits
+            agent.open = null;
+        }
         Batch earlier = agent.open;
         if (earlier != null) {
             earlier.isInspected = false;
