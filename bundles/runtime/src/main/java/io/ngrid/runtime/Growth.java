@@ -6,10 +6,14 @@ package io.ngrid.runtime;
  * @since 1.13
  */
 public enum Growth {
+    /** No replica shows the batch. */
+    UNKNOWN,
     /** At any time. */
     POSSIBLE,
     /** Only after a delivery outside the batch has ended. */
     AFTER_OTHER_DELIVERIES,
-    /** Only after the batch itself is settled, or enough elements to fill it wait for that. */
-    AFTER_THIS_BATCH
+    /** Only after the batch itself is settled. */
+    AFTER_THIS_BATCH,
+    /** Elements of other ordering keys may join, but a backlog waits for the keys of the batch. */
+    KEY_BACKLOG
 }

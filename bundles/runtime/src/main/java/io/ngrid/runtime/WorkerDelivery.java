@@ -68,11 +68,11 @@ public interface WorkerDelivery {
      * Reads the replica for an incomplete batch, of which this delivery is the latest.
      *
      * @param batch all its deliveries
-     * @param room the number of elements that it lacks
+     * @param keyBacklog from this number, the elements that wait for its ordering keys count as a backlog
      * @param waitNanos the longest time for which it waits
      * @return when it can grow
      */
-    Growth growth(List<DeliveryId> batch, int room, long waitNanos);
+    Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos);
 
     /**
      * Lets another node of this process continue timing the lease.

@@ -21,8 +21,8 @@ record WrappedDelivery(Delivery<?> delivery) implements WorkerDelivery {
     }
 
     @Override
-    public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
-        return Growth.POSSIBLE;
+    public Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {
+        return Growth.UNKNOWN;
     }
 
     @Override

@@ -204,8 +204,8 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     }
 
     @Override
-    public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
-        return WorkerDelivery.of(latest()).growth(batch, room, waitNanos);
+    public Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {
+        return WorkerDelivery.of(latest()).growth(batch, keyBacklog, waitNanos);
     }
 
     @Override

@@ -168,7 +168,7 @@ final class Receiver<E> {
         Standing first = HeldDelivery.of(elements.getFirst()).port().standing();
         Growth growth = HeldDelivery.of(elements.getLast())
                 .port()
-                .growth(elements.stream().map(Element::id).toList(), inspect.room(), batches.waitNanos());
+                .growth(elements.stream().map(Element::id).toList(), inspect.keyBacklog(), batches.waitNanos());
         return (core, now) -> core.inspected(thread, first, growth, now);
     }
 }

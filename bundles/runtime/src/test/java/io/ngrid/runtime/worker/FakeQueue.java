@@ -268,7 +268,7 @@ public final class FakeQueue {
         }
 
         @Override
-        public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
+        public Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {
             return Growth.POSSIBLE;
         }
 

@@ -65,14 +65,14 @@ public final class DeliveryPredictions {
      * @param latest the batch's latest delivery. A replica that lacks it can also lack the acknowledgements that have made room
      */
     public static Growth growth(
-            @Nullable GridState replica, DeliveryRef latest, List<DeliveryId> batch, int room, long waitNanos) {
+            @Nullable GridState replica, DeliveryRef latest, List<DeliveryId> batch, int keyBacklog, long waitNanos) {
         QueueState queue = replica == null ? null : replica.queue(latest.queue());
         if (replica == null
                 || queue == null
                 || queue.created() != latest.created()
                 || queue.totals().receipts() < latest.receipt()) {
-            return Growth.POSSIBLE;
+            return Growth.UNKNOWN;
         }
-        return BatchGrowth.of(queue, batch, room, replica.time() + waitNanos);
+        return BatchGrowth.of(queue, batch, keyBacklog, replica.time() + waitNanos);
     }
 }

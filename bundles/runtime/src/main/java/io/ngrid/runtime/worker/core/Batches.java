@@ -31,6 +31,12 @@ final class Batches {
     /** The elements of failed batches that this worker has not handled alone yet. */
     private final RecentElements suspects;
 
+    /**
+     * Whether a whole batch of elements has waited for the keys of an open one, and some still wait. No batch waits meanwhile,
+     * because each takes only one element per key, so that the backlog could grow without limit.
+     */
+    private boolean hasKeyBacklog;
+
     Batches(int max, long waitNanos, int concurrency, Leases leases, Prefetch prefetch) {
         this.max = max;
         this.waitNanos = waitNanos;
@@ -146,20 +152,20 @@ final class Batches {
         } else if (backoff > 0) {
             return new Effect.Wait(Math.min(backoff, remaining));
         }
-        int room = max - batch.elements.size();
         return remaining > 0 && !batch.isInspected
-                ? new Effect.Inspect(batch.elements, room)
-                : new Effect.Receive(room, Math.min(remaining, batch.sliceNanos));
+                ? new Effect.Inspect(batch.elements, hasKeyBacklog ? 1 : max)
+                : new Effect.Receive(max - batch.elements.size(), Math.min(remaining, batch.sliceNanos));
     }
 
     void inspected(Batch batch, Standing first, Growth growth, long now) {
         switch (first) {
             case HELD -> {
                 batch.isInspected = true;
+                hasKeyBacklog = growth == Growth.UNKNOWN ? hasKeyBacklog : growth == Growth.KEY_BACKLOG;
                 batch.isWaitOver = switch (growth) {
-                    case POSSIBLE -> false;
+                    case UNKNOWN, POSSIBLE -> false;
                     case AFTER_OTHER_DELIVERIES -> now - batch.lastArrivalNanos >= MAX_STALL_NANOS;
-                    case AFTER_THIS_BATCH -> true;
+                    case AFTER_THIS_BATCH, KEY_BACKLOG -> true;
                 };
             }
             case REMOVED -> leases.forget(batch.elements.getFirst());

@@ -61,9 +61,9 @@ public sealed interface Effect {
     /**
      * Reads the {@link Standing} of an incomplete batch's first element and the batch's {@link Growth}, and reports {@link WorkerCore#inspected}.
      *
-     * @param room the number of elements that the batch lacks
+     * @param keyBacklog from this number, the elements that wait for the batch's ordering keys count as a backlog
      */
-    record Inspect(List<Element> elements, int room) implements Effect {}
+    record Inspect(List<Element> elements, int keyBacklog) implements Effect {}
 
     /** Starts to release each element without an attempt, does not wait, and reports {@link WorkerCore#released} whenever a result arrives. */
     record Release(List<Element> elements) implements Effect {}

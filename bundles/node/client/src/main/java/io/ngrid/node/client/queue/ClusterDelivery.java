@@ -225,8 +225,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     }
 
     @Override
-    public Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
-        return DeliveryPredictions.growth(client.state(), id, batch, room, waitNanos);
+    public Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {
+        return DeliveryPredictions.growth(client.state(), id, batch, keyBacklog, waitNanos);
     }
 
     @Override

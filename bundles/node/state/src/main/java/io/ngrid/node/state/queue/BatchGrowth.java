@@ -9,13 +9,12 @@ public final class BatchGrowth {
     private BatchGrowth() {}
 
     /**
-     * @param room the number of elements that the batch lacks
+     * @param keyBacklog from this number, the elements that wait for the batch's ordering keys count as a backlog
      * @param waitEnd a log time by which its wait has ended
      */
-    public static Growth of(QueueState queue, List<DeliveryId> batch, int room, long waitEnd) {
-        // Otherwise a backlog of few keys would drain by one batch per wait, and could grow without limit.
-        if (queue.held().blocked() >= room && successors(queue, batch) >= room) {
-            return Growth.AFTER_THIS_BATCH;
+    public static Growth of(QueueState queue, List<DeliveryId> batch, int keyBacklog, long waitEnd) {
+        if (queue.held().blocked() >= keyBacklog && successors(queue, batch) >= keyBacklog) {
+            return Growth.KEY_BACKLOG;
         } else if (DeliveryLimits.inFlightRoom(queue) > 0 && (hasUpcoming(queue, waitEnd) || takesOffer(queue, batch))) {
             return Growth.POSSIBLE;
         }
