@@ -396,7 +396,7 @@ class BatchWorkerTest {
             awaitInFlight(orders, 1);
             grid.advance(Duration.ofMinutes(1));
 
-            assertThat(calls.take()).isEqualTo("a1 late1");
+            assertThat(calls.take().split(" ", -1)).containsExactlyInAnyOrder("a1", "late1");
         }
     }
 

@@ -337,7 +337,7 @@ public final class Consumption<E> implements QueueConsumer {
         List<ConsumerThread> threads = otherThreads();
         boolean uninterrupted = join(threads, deadlineNanos);
         awaitReleases(deadlineNanos);
-        core.report((target, _) -> threads.stream().filter(aborted::contains).forEach(target::forgetRunning));
+        core.report((target, _) -> threads.stream().filter(aborted::contains).forEach(target::stopRenewing));
         for (ConsumerThread thread : threads) {
             if (thread.isInApplicationCode()) { // a thread that waits for the cluster logs its own outcome
                 LOG.warn(

@@ -60,6 +60,9 @@ public class Element {
     Stage stage = Stage.GONE;
     long startNanos;
 
+    /** Whether its listener has outlasted the close of the worker. */
+    boolean isAbandoned;
+
     // The links of Leases, which must not allocate.
     @Nullable
     Element previous;

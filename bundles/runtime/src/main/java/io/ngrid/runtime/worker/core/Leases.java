@@ -164,7 +164,7 @@ final class Leases {
     private boolean isRenewed(Element element, long now) {
         return switch (element.stage) {
             case WAITING, SETTLING, DEFERRED -> true;
-            case RUNNING -> now - element.startNanos <= handlingMaxNanos;
+            case RUNNING -> !element.isAbandoned && now - element.startNanos <= handlingMaxNanos;
             case DROPPED, RELEASING, RELEASE_FAILED, GONE -> false;
         };
     }

@@ -87,7 +87,8 @@ final class Receives {
         }
     }
 
-    private void outdate(Agent agent) {
+    /** Drops the elements that an agent is receiving or collecting. */
+    void outdate(Agent agent) {
         if (agent.request != null) {
             agent.request.isOutdated = true;
             leases.drop(agent.request.elements);

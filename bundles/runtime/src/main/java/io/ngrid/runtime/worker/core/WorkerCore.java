@@ -447,6 +447,7 @@ public final class WorkerCore {
 
     /** Reports that an agent has ignored an interrupt, and is replaced. It stops when it has settled its elements. */
     public void retire(Agent agent) {
+        receives.outdate(agent); // its codec can hang while its batch waits
         agents.retire(agent);
     }
 
@@ -475,8 +476,15 @@ public final class WorkerCore {
         agents.wakeAll();
     }
 
-    /** Stops renewing the leases of an agent's current call. Allocates nothing. */
-    public void forgetRunning(Agent agent) {
+    /** Stops renewing the leases of a call that has outlasted a close. Its elements are still released if it returns. */
+    public void stopRenewing(Agent handler) {
+        if (handler.running != null) {
+            handler.running.forEach(element -> element.isAbandoned = true);
+        }
+    }
+
+    /** Allocates nothing. */
+    private void forgetRunning(Agent agent) {
         List<Element> running = agent.running;
         for (int i = 0; running != null && i < running.size(); i++) {
             if (running.get(i).stage == Stage.RUNNING) {

@@ -8,6 +8,7 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.runtime.Growth;
 import io.ngrid.runtime.Standing;
 import io.ngrid.runtime.worker.core.Agent.Role;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,42 @@ class BatchesTest {
         inspect("2", Standing.HELD, Growth.POSSIBLE);
         worker.prefetch(3, 4);
         worker.start(worker.handler, "2 3 4");
+    }
+
+    @Test
+    void aBacklogOfKeysEndsEveryWaitUntilItIsGone() {
+        List<Integer> thresholds = new ArrayList<>();
+        int element = 0;
+        for (Growth growth : List.of(Growth.KEY_BACKLOG, Growth.KEY_BACKLOG, Growth.AFTER_THIS_BATCH, Growth.KEY_BACKLOG)) {
+            worker.prefetch(++element);
+            thresholds.add(((Effect.Inspect) worker.core.next(worker.receiver, 0)).keyBacklog());
+            worker.core.inspected(worker.receiver, Standing.HELD, growth, 0);
+            worker.expect(worker.receiver, "wait");
+            worker.start(worker.handler, "" + element);
+            worker.finish(Verdict.SETTLED);
+            worker.expect(worker.handler, "wait");
+        }
+        assertThat(thresholds).containsExactly(3, 1, 1, 3);
+    }
+
+    @Test
+    void theBatchOfAReceiverWhoseCodecHangsIsReleased() {
+        worker.prefetch(1, 2);
+        inspect("1 2", Standing.HELD, Growth.POSSIBLE);
+        worker.expect(worker.receiver, "receive 1 for 10");
+        worker.core.retire(worker.receiver);
+        worker.expect(worker.timer, "release 1 2");
+    }
+
+    @Test
+    void aBatchThatOutlastsACloseIsNotRenewedButReleasedWhenItReturns() {
+        worker.prefetch(1, 2, 3);
+        worker.start(worker.handler, "1 2 3");
+        worker.core.close();
+        worker.core.stopRenewing(worker.handler);
+        assertThat(worker.timerAt(10 * SECOND)).startsWith("wait");
+        worker.core.batchFailed(worker.handler, List.of(worker.element(1), worker.element(2), worker.element(3)));
+        worker.expect(worker.handler, "release 1 2 3");
     }
 
     @Test
