@@ -15,6 +15,10 @@ public interface QueueConsumer extends AutoCloseable {
     /**
      * Starts a consumer.
      *
+     * <p>The queue can be the application's own wrapper. If that also wraps the deliveries, the consumer knows only what
+     * {@link Delivery} shows: it starts every element whose lease {@linkplain Delivery#isHeld holds}, even if that has expired or
+     * its queue is paused, and it disregards {@code max.deliveries} and the queue's limits when it forms a batch.
+     *
      * @param queue the queue to consume
      * @param settings the settings of the consumer
      * @param listener the listener, which is called on threads named {@code ngrid-consumer-QUEUE-NUMBER}; the advice of a Spring proxy applies

@@ -133,6 +133,11 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void theWorkersCoreIsPure() {
+        RULES.purity("runtime.worker.core").check(BUNDLES);
+    }
+
+    @Test
     void stateMachinesArePure() {
         RULES.stateMachinePurity().check(BUNDLES);
         RULES.heldEntryPurity().check(BUNDLES);

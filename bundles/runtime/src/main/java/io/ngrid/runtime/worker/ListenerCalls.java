@@ -126,6 +126,6 @@ record ListenerCalls<E>(
         List<Element> unsettled = elements.stream()
                 .filter(element -> !HeldDelivery.of(element).isSettled())
                 .toList();
-        return (core, _) -> core.batchFailed(thread, unsettled);
+        return (core, now) -> core.batchFailed(thread, unsettled, now);
     }
 }

@@ -6,6 +6,7 @@ import io.ngrid.runtime.worker.core.Agent.Role;
 import io.ngrid.runtime.worker.core.Element.Stage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Forms the input of each call from the received elements, and decides how long an incomplete batch waits [W7] [W8]. */
@@ -46,12 +47,12 @@ final class Batches {
     }
 
     /** The failure of a batch does not show which element has caused it, so it counts for none. */
-    void failed(List<Element> unsettled) {
+    void failed(List<Element> unsettled, long now) {
         for (Element element : unsettled) {
             suspects.add(element.id);
             leases.move(element, Stage.DROPPED);
         }
-        prefetch.isIsolating = true;
+        prefetch.startIsolating(now);
     }
 
     void started(List<Element> elements) {
@@ -64,7 +65,7 @@ final class Batches {
     void place(Agent agent, Receives.Request request, boolean isStrict, long now) {
         List<Element> elements = request.elements;
         if (max > 1 && !elements.isEmpty()) {
-            prefetch.isIsolating = elements.stream().anyMatch(element -> suspects.contains(element.id));
+            updateIsolation(elements, now);
         }
         if (agent.open != null && !agent.open.prune()) { // its elements can end while a receive waits
             agent.open = null;
@@ -84,7 +85,7 @@ final class Batches {
                 continue;
             }
             boolean alone = isStrict || request.traits.isDeliveredAlone() || suspects.contains(element.id);
-            if (alone && agent.open != null) {
+            if (agent.open != null && (alone || (element.isWrapped && hasKey(earlier, element)))) {
                 complete(agent, agent.open);
                 room--;
             }
@@ -92,7 +93,7 @@ final class Batches {
                 leases.drop(element);
                 continue;
             }
-            if (earlier != null && !request.traits.hasConcurrentKeys()) {
+            if (earlier != null && !request.traits.hasConcurrentKeys() && hasKey(earlier, element)) {
                 dropPredecessor(earlier, element);
             }
             Batch batch = add(agent, element, request, now);
@@ -103,13 +104,27 @@ final class Batches {
         }
     }
 
-    /** The queue delivers the next element of a key only if the previous delivery has ended, as when an operator has deleted its element. */
-    private void dropPredecessor(Batch batch, Element element) {
-        if (element.key == null) {
-            return;
+    private void updateIsolation(List<Element> received, long now) {
+        if (received.stream().noneMatch(element -> suspects.contains(element.id))) {
+            prefetch.stopIsolating();
+        } else if (!prefetch.isIsolating()) {
+            prefetch.startIsolating(now);
         }
+    }
+
+    private static boolean hasKey(@Nullable Batch batch, Element element) {
+        return batch != null
+                && element.key != null
+                && batch.elements.stream().anyMatch(other -> element.key.equals(other.key));
+    }
+
+    /**
+     * Unless its keys are concurrent, a queue delivers the next element of a key only if the previous delivery has ended, as when an
+     * operator has deleted its element. A wrapped delivery does not show which applies, and so ends the batch instead.
+     */
+    private void dropPredecessor(Batch batch, Element element) {
         for (Element other : batch.elements) {
-            if (element.key.equals(other.key)) {
+            if (Objects.equals(element.key, other.key)) {
                 leases.drop(other);
             }
         }

@@ -18,17 +18,22 @@ final class Prefetch {
     @SuppressWarnings("JdkObsolete") // an ArrayDeque is corrupt after it has failed to grow
     private final Queue<Batch> buffered = new LinkedList<>();
 
+    private final ConsumerSettings settings;
     private final int configured;
     private final @Nullable AutoPrefetch auto;
     private final LimitedPrefetch limited = new LimitedPrefetch();
     private final Leases leases;
     private final Agents agents;
 
-    /** Whether the elements of a failed batch are being received, one per idle handler [W7]. */
-    boolean isIsolating;
+    /**
+     * Sizes the buffer instead while the worker receives the elements of a failed batch [W7]. It starts at 0, so that a worker
+     * whose calls are slow or hang keeps none of them from others.
+     */
+    private @Nullable AutoPrefetch isolation;
 
     /** @param configured the prefetch, in batches */
     Prefetch(ConsumerSettings settings, int configured, Leases leases, Agents agents, long now) {
+        this.settings = settings;
         this.configured = configured;
         this.auto = settings.autoPrefetch() ? new AutoPrefetch(settings.concurrency(), configured, now) : null;
         this.leases = leases;
@@ -45,11 +50,24 @@ final class Prefetch {
     }
 
     int limit(long now) {
-        return allowsOnlyIdleHandlers() ? 0 : Math.min(auto == null ? configured : auto.limit(), limited.max(now));
+        AutoPrefetch sizing = sizing();
+        return limited.forbidsPrefetch() ? 0 : Math.min(sizing == null ? configured : sizing.limit(), limited.max(now));
     }
 
-    private boolean allowsOnlyIdleHandlers() {
-        return isIsolating || limited.forbidsPrefetch();
+    private @Nullable AutoPrefetch sizing() {
+        return isolation != null ? isolation : auto;
+    }
+
+    boolean isIsolating() {
+        return isolation != null;
+    }
+
+    void startIsolating(long now) {
+        isolation = new AutoPrefetch(settings.concurrency(), settings.prefetch(), now);
+    }
+
+    void stopIsolating() {
+        isolation = null;
     }
 
     /**
@@ -57,7 +75,7 @@ final class Prefetch {
      * A rate alone has already bounded it, and a release would waste its grants.
      */
     int room(long now) {
-        return allowsOnlyIdleHandlers() ? demand(now) : Integer.MAX_VALUE;
+        return isIsolating() || limited.forbidsPrefetch() ? demand(now) : Integer.MAX_VALUE;
     }
 
     void setQueueLimit(LimitedPrefetch.Limit limit) {
@@ -67,8 +85,9 @@ final class Prefetch {
     /** Records the time for which a call has occupied a handler. */
     void finished(long startNanos, long now) {
         limited.finished(now);
-        if (auto != null) {
-            auto.finished(now - startNanos);
+        AutoPrefetch sizing = sizing();
+        if (sizing != null) {
+            sizing.finished(now - startNanos);
         }
     }
 
@@ -76,6 +95,9 @@ final class Prefetch {
         buffered.add(batch);
         if (auto != null) {
             auto.added(batch.bytes);
+        }
+        if (isolation != null) {
+            isolation.added(batch.bytes);
         }
         agents.wakeIdleHandler();
     }
@@ -97,9 +119,10 @@ final class Prefetch {
                 .toList();
     }
 
-    /** With automatic prefetch, whether the oldest batch has waited too long. */
+    /** Whether the oldest batch has waited too long. A fixed prefetch has no such limit. */
     boolean isOverdue(long now) {
-        return auto != null && auto.checkOverdue(buffered.size(), now);
+        AutoPrefetch sizing = sizing();
+        return sizing != null && sizing.checkOverdue(buffered.size(), now);
     }
 
     /** Allocates nothing. */

@@ -124,7 +124,7 @@ final class Receives {
 
     /** Receives the ready elements of one batch for a handler, which saves two thread switches. */
     Effect.@Nullable Receive bypass(Agent handler, long now) {
-        return mayBypass(now) ? request(handler, batchMax, 0) : null;
+        return mayBypass(now) ? request(handler, batchMax, 1, 0) : null;
     }
 
     /** The time for which the receiver has nothing to request, which is 0 if it has. */
@@ -138,21 +138,22 @@ final class Receives {
         if (idleNanos > 0) {
             return new Effect.Wait(idleNanos);
         }
-        int wanted = Math.min(prefetch.demand(now), DistributedQueue.MAX_RECEIVE / batchMax) * batchMax;
+        int calls = prefetch.demand(now);
+        int wanted = Math.min(calls, DistributedQueue.MAX_RECEIVE / batchMax) * batchMax;
         // A receive that waits on an empty queue would delay the report of a recovery.
-        return receive(receiver, wanted, receiver.receiveBackoff.failures() > 0 ? 0 : RECEIVE_TIMEOUT_NANOS);
+        return receive(receiver, wanted, calls, receiver.receiveBackoff.failures() > 0 ? 0 : RECEIVE_TIMEOUT_NANOS);
     }
 
     /** Returns null if the agent has no open batch, or if that has just been completed. */
     @Nullable
     Effect grow(Agent agent, long now) {
         Effect effect = batches.grow(agent, now);
-        return effect instanceof Effect.Receive wanted ? receive(agent, wanted.max(), wanted.waitNanos()) : effect;
+        return effect instanceof Effect.Receive wanted ? receive(agent, wanted.max(), 1, wanted.waitNanos()) : effect;
     }
 
-    private Effect receive(Agent agent, int wanted, long waitNanos) {
+    private Effect receive(Agent agent, int wanted, int calls, long waitNanos) {
         if (!leases.hasUnconfirmedReleases()) {
-            return request(agent, wanted, waitNanos);
+            return request(agent, wanted, calls, waitNanos);
         }
         // Only once per confirmation, because a repeated release can fail immediately.
         agent.hasRepeatedReleases = !agent.hasRepeatedReleases && leases.repeatFailedReleases();
@@ -160,8 +161,10 @@ final class Receives {
         return release != null ? release : new Effect.ConfirmRelease(leases.lastUnconfirmed());
     }
 
-    private Effect.Receive request(Agent agent, int wanted, long waitNanos) {
-        Effect.Receive receive = new Effect.Receive(isStrict || prefetch.isIsolating ? 1 : wanted, waitNanos);
+    /** @param calls the number of calls for which the elements are wanted */
+    private Effect.Receive request(Agent agent, int wanted, int calls, long waitNanos) {
+        int max = prefetch.isIsolating() ? Math.min(calls, wanted) : wanted;
+        Effect.Receive receive = new Effect.Receive(isStrict ? 1 : max, waitNanos);
         agent.request = new Request(receive.max() < wanted);
         return receive;
     }

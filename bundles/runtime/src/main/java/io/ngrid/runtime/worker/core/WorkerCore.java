@@ -328,8 +328,8 @@ public final class WorkerCore {
      *
      * @param unsettled the elements that the listener has not settled
      */
-    public void batchFailed(Agent handler, List<Element> unsettled) {
-        batches.failed(unsettled);
+    public void batchFailed(Agent handler, List<Element> unsettled, long now) {
+        batches.failed(unsettled, now);
         forgetRunning(handler);
         handler.running = null;
         receives.dropPrefetched();

@@ -84,7 +84,7 @@ class BatchesTest {
         worker.core.close();
         worker.core.stopRenewing(worker.handler);
         assertThat(worker.timerAt(10 * SECOND)).startsWith("wait");
-        worker.core.batchFailed(worker.handler, List.of(worker.element(1), worker.element(2), worker.element(3)));
+        worker.core.batchFailed(worker.handler, List.of(worker.element(1), worker.element(2), worker.element(3)), 0);
         worker.expect(worker.handler, "release 1 2 3");
     }
 
@@ -109,11 +109,11 @@ class BatchesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 6})
-    void afterAFailureTheWorkerHoldsOneElementUntilItMeetsAnother(int prefetch) {
+    void afterAFailureASlowWorkerHoldsOneElementUntilItMeetsAnother(int prefetch) {
         ScriptedWorker sick = new ScriptedWorker(ConsumerSettings.DEFAULT.withPrefetch(prefetch), 3, 0);
         sick.prefetch(IntStream.rangeClosed(1, 3 + prefetch).toArray());
         sick.start(sick.handler, "1 2 3");
-        sick.core.batchFailed(sick.handler, List.of(sick.element(1), sick.element(3)));
+        sick.core.batchFailed(sick.handler, List.of(sick.element(1), sick.element(3)), 0);
         sick.expect(sick.handler, prefetch == 0 ? "release 1 3" : "release 1 3 4 5 6 7 8 9");
         sick.confirm(IntStream.rangeClosed(1, 3 + prefetch).toArray());
         for (int suspect : List.of(1, 3)) {
@@ -122,6 +122,7 @@ class BatchesTest {
             sick.deliver(sick.receiver, suspect);
             sick.start(sick.handler, "" + suspect);
             sick.expect(sick.receiver, "wait");
+            sick.now += SECOND;
             sick.finish(Verdict.SETTLED);
         }
         sick.expect(sick.handler, "wait");
@@ -132,13 +133,49 @@ class BatchesTest {
     }
 
     @Test
+    void afterAFailureAFastWorkerPrefetchesTheElementsUntilACallHangs() {
+        ScriptedWorker fast = new ScriptedWorker(ConsumerSettings.DEFAULT.withPrefetch(6), 6, 0);
+        fast.prefetch(1, 2, 3, 4, 5, 6);
+        fast.start(fast.handler, "1 2 3 4 5 6");
+        fast.core.batchFailed(fast.handler, IntStream.rangeClosed(1, 6).mapToObj(fast::element).toList(), 0);
+        fast.expect(fast.handler, "release 1 2 3 4 5 6");
+        fast.confirm(1, 2, 3, 4, 5, 6);
+        for (int suspect = 1; suspect <= 3; suspect++) {
+            fast.expect(fast.handler, "wait");
+            fast.prefetch(suspect);
+            fast.start(fast.handler, "" + suspect);
+            fast.finish(Verdict.SETTLED);
+        }
+        fast.expect(fast.handler, "wait");
+        fast.expect(fast.receiver, "receive 3 for 30000");
+        fast.deliver(fast.receiver, 4, 5, 6);
+        fast.start(fast.handler, "4");
+
+        assertThat(fast.timerAt(500 * MILLI)).startsWith("wait");
+        assertThat(fast.timerAt(1_000 * MILLI)).startsWith("wait");
+        assertThat(fast.timerAt(1_500 * MILLI)).isEqualTo("release 5 6");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSecondElementOfAKeyReplacesTheFirstUnlessTheDeliveryIsWrapped(boolean isWrapped) {
+        worker.key = "a";
+        worker.isWrapped = isWrapped;
+        worker.prefetch(1);
+        inspect("1", Standing.HELD, Growth.UNKNOWN);
+        worker.prefetch(2);
+        worker.expect(worker.receiver, isWrapped ? "release 2" : "release 1");
+        worker.expect(worker.handler, isWrapped ? "check 1" : "wait");
+    }
+
+    @Test
     void aLargeReceiveLeavesOneSuspectPerIdleHandler() {
         Agent second = new Agent(Role.HANDLER);
         worker.prefetch(1, 2, 3);
         worker.start(worker.handler, "1 2 3");
         worker.expect(second, "wait");
         worker.expect(worker.receiver, "receive 3 for 30000");
-        worker.core.batchFailed(worker.handler, List.of(worker.element(1), worker.element(2), worker.element(3)));
+        worker.core.batchFailed(worker.handler, List.of(worker.element(1), worker.element(2), worker.element(3)), 0);
         worker.expect(worker.handler, "release 1 2 3");
         worker.expect(worker.handler, "wait");
         worker.confirm(1, 2, 3);

@@ -31,6 +31,7 @@ final class ScriptedWorker {
     final WorkerCore core;
 
     long now;
+    boolean isWrapped;
     QueueTraits traits = QueueTraits.UNKNOWN;
 
     @Nullable
@@ -62,7 +63,7 @@ final class ScriptedWorker {
         receipts++;
         for (int sequence : sequences) {
             DeliveryId id = new DeliveryId(1, sequence, receipts);
-            Element element = new Element(id, 1, key, false, 0, new LeaseTimer(leaseNanos, now));
+            Element element = new Element(id, 1, key, isWrapped, 0, new LeaseTimer(leaseNanos, now));
             latest.put(sequence, element);
             elements.add(element);
         }
