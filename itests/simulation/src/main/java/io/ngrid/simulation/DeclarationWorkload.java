@@ -9,7 +9,8 @@ import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -129,7 +130,7 @@ final class DeclarationWorkload {
 
     /** Any replica that has applied the last step must agree, also after a restart or a snapshot. */
     private void check(SimulatedNode node, GridState state) {
-        QueueState queue = state.queue(QUEUE);
+        ReadOnlyQueue queue = state.queue(QUEUE);
         Duration actual = queue == null ? null : queue.settings().deliveries().elementTtl();
         cluster.monitor()
                 .require(
@@ -137,7 +138,7 @@ final class DeclarationWorkload {
                         "[Q57]",
                         () -> node + " has element.ttl = " + actual + " instead of " + expected);
         if (backlogSteps > 2) {
-            QueueState backlog = Objects.requireNonNull(state.queue(BACKLOG));
+            ReadOnlyQueue backlog = Objects.requireNonNull(state.queue(BACKLOG));
             DeliverySettings settings = backlog.settings().deliveries();
             cluster.monitor()
                     .require(
@@ -181,8 +182,8 @@ final class DeclarationWorkload {
 
     private static boolean hasOldBacklog(SimulatedNode node) {
         GridState state = Objects.requireNonNull(node.client().state());
-        QueueState backlog = Objects.requireNonNull(state.queue(BACKLOG));
-        return backlog.offeredBy(backlog.lowestSequence()) < state.time() - BACKLOG_TTL.toNanos();
+        ReadOnlyQueue backlog = Objects.requireNonNull(state.queue(BACKLOG));
+        return QueueTimes.offeredBy(backlog, backlog.lowestSequence()) < state.time() - BACKLOG_TTL.toNanos();
     }
 
     /** Creates the queue and its element, and then declares a TTL that must wait, together with another key that must apply. */

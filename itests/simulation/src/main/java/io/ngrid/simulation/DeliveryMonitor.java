@@ -10,7 +10,7 @@ import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
@@ -93,9 +93,9 @@ final class DeliveryMonitor {
 
     /** Checks after each entry that every element is accounted for [Q20]. */
     void afterApply(GridState state) {
-        QueueState queue = state.queues().get(QUEUE).getOrNull();
+        ReadOnlyQueue queue = state.queues().get(QUEUE).getOrNull();
         if (queue != null && queue.deadLetters() != null && !disabled) {
-            QueueState deadLetters = state.queues().get(queue.deadLetters()).get();
+            ReadOnlyQueue deadLetters = state.queues().get(queue.deadLetters()).get();
             long present = queue.totalSize() + deadLetters.totalSize();
             require(
                     present == offered - done.size(),

@@ -6,7 +6,7 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -159,7 +159,7 @@ final class ElementMonitor {
     /** Checks after each entry that the queues contain exactly the expected elements. */
     void afterApply(GridState state) {
         for (String name : QUEUES) {
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             if (queue != null) {
                 requireContent(queue, model(name).alive);
                 requireContent(Objects.requireNonNull(state.queue(name + ".dlq")), model(name).dead);
@@ -167,7 +167,7 @@ final class ElementMonitor {
         }
     }
 
-    private void requireContent(QueueState queue, Set<Long> expected) {
+    private void requireContent(ReadOnlyQueue queue, Set<Long> expected) {
         monitor.require(
                 queue.totalSize() == expected.size() && expected.stream().allMatch(queue::contains),
                 "[Q23]",

@@ -10,7 +10,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.simulation.ModelElement.Content;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
@@ -412,7 +412,7 @@ final class FairMonitor {
 
     /** Checks that no element is lost, kept or leased without a reason. */
     void afterApply(GridState state) {
-        QueueState queue = active ? state.queue(QUEUE) : null;
+        ReadOnlyQueue queue = active ? state.queue(QUEUE) : null;
         if (queue != null) {
             require(
                     queue.totalSize() == elements.size()

@@ -13,7 +13,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Settings;
@@ -99,7 +99,7 @@ final class FairWorkload {
 
     private void act(SimulatedNode node) {
         GridState state = node.client().state();
-        QueueState queue = state == null ? null : state.queue(QUEUE);
+        ReadOnlyQueue queue = state == null ? null : state.queue(QUEUE);
         int kind = random.nextInt(100);
         if (queue == null) {
             write(node, new CatalogAction.DefineQueue(PLAIN, false));
@@ -157,7 +157,7 @@ final class FairWorkload {
         return new QueueAction.OfferWith(QUEUE, body, null, options.delay().toNanos());
     }
 
-    private void operate(SimulatedNode node, QueueState queue) {
+    private void operate(SimulatedNode node, ReadOnlyQueue queue) {
         int kind = random.nextInt(6);
         if (kind < 3 && !rejected.isEmpty()) {
             write(node, new ElementAction.Retry(QUEUE, rejected.remove(random.nextInt(rejected.size()))));
@@ -169,7 +169,7 @@ final class FairWorkload {
     }
 
     /** A sequence from the node's replica, which may lag. */
-    private long anyElement(QueueState queue) {
+    private long anyElement(ReadOnlyQueue queue) {
         long from = random.nextLong(Math.max(1, queue.tail() - CAPACITY), queue.tail() + 1);
         return Math.min(queue.tail(), queue.elementFrom(from));
     }

@@ -15,7 +15,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,7 +176,7 @@ final class GreedyWorkload {
 
     private void checkNothingIsDropped() {
         GridState state = cluster.monitor().states.latest();
-        QueueState queue = state.queue(GREEDY);
+        ReadOnlyQueue queue = state.queue(GREEDY);
         if (queue != null && queue.deadLetters() != null) {
             QueueCounts counts = state.counts(queue);
             long found = queue.totalSize()

@@ -9,7 +9,8 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Deduplication;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
@@ -205,7 +206,7 @@ final class KeyMonitor {
 
     /** Checks that no element or deduplication key is lost, and that no key waits without a reason. */
     void afterApply(GridState state) {
-        QueueState queue = state.queues().get(QUEUE).getOrNull();
+        ReadOnlyQueue queue = state.queues().get(QUEUE).getOrNull();
         if (queue == null) {
             return;
         }
@@ -214,7 +215,7 @@ final class KeyMonitor {
                 "[Q27]",
                 () -> QUEUE + " has " + queue.totalSize() + " elements, expected " + notBefore.keySet());
         remembered.forEach((key, known) -> monitor.require(
-                time >= known.until || queue.hasDedupKey(key),
+                time >= known.until || Deduplication.remembers(queue, key),
                 "[Q26]",
                 () -> "key " + key + " is forgotten at " + time + ", but is " + known));
         keys.forEach((name, key) -> {

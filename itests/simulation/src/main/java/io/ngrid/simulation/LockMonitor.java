@@ -6,7 +6,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockQueue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import java.util.HashMap;
@@ -137,7 +137,7 @@ final class LockMonitor {
 
     /** Checks that refused writes had no effect. */
     void afterApply(GridState state) {
-        QueueState ledger = state.queues().get(LEDGER).getOrNull();
+        ReadOnlyQueue ledger = state.queues().get(LEDGER).getOrNull();
         long offered = ledger == null ? 0 : ledger.offered();
         monitor.require(
                 offered == writes, "[Q29]", () -> offered + " writes took effect, but " + writes + " were accepted");

@@ -16,7 +16,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.gateway.Mark;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ final class MessagingConsumers {
                 ? MessagingWorkload.CONSUMED.get(which).name()
                 : temporary != null && which == MessagingWorkload.CONSUMED.size() ? temporary : RANKED;
         GridState state = node.client().state();
-        QueueState queue = state == null ? null : state.queue(name);
+        ReadOnlyQueue queue = state == null ? null : state.queue(name);
         int kind = random.nextInt(100);
         if (queue == null) {
             return;
@@ -95,7 +95,7 @@ final class MessagingConsumers {
     }
 
     /** Sequences in any order from the node's replica, which may be behind. Some are repeated, not ready, or gone. */
-    private List<Long> choose(QueueState queue) {
+    private List<Long> choose(ReadOnlyQueue queue) {
         long from = Math.max(1, queue.tail() - 16);
         return random.longs(1 + random.nextInt(4), from, queue.tail() + 1)
                 .map(sequence -> Math.min(queue.tail(), queue.elementFrom(sequence)))

@@ -9,7 +9,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class MessagingMonitor {
     final MessagingModel model = new MessagingModel(cases);
 
     private final InvariantMonitor monitor;
-    private final Map<String, QueueState> compared = new HashMap<>();
+    private final Map<String, ReadOnlyQueue> compared = new HashMap<>();
 
     /** Every delivery order that {@link MessagingWorkload#RANKED} has had. */
     private final Set<List<Long>> deliveryOrders = new HashSet<>(Set.of(List.of()));
@@ -135,7 +135,7 @@ final class MessagingMonitor {
         }
         model.queues.forEach((name, expected) -> {
             expected.trimDeadLetters();
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             if (queue == null) {
                 monitor.fail("[Q37]", name + " was deleted early");
             } else if (compared.put(name, queue) != queue || modelChanged) {
@@ -156,7 +156,7 @@ final class MessagingMonitor {
     }
 
     /** The model appends a publication to all matching subscriptions in the order of the log, so the bodies that are stored must agree. */
-    private void compareAppended(QueueState queue, ModelQueue expected) {
+    private void compareAppended(ReadOnlyQueue queue, ModelQueue expected) {
         String name = expected.settings.name();
         List<Long> stored = LongStream.range(expected.tail - expected.appended.size(), queue.tail())
                 .mapToObj(sequence -> monitor.states.value(queue.created(), sequence))
@@ -172,7 +172,7 @@ final class MessagingMonitor {
         expected.appended.clear();
     }
 
-    private void compareElements(QueueState queue, ModelQueue expected) {
+    private void compareElements(ReadOnlyQueue queue, ModelQueue expected) {
         List<Long> present = new ArrayList<>();
         for (long next = queue.elementFrom(0); next != Long.MAX_VALUE; next = queue.elementFrom(next + 1)) {
             present.add(next);
@@ -197,7 +197,7 @@ final class MessagingMonitor {
                 () -> queue.held().inFlight() + " elements are in flight" + describe(expected));
     }
 
-    private void misplaced(QueueState queue, long sequence, String how, ModelQueue expected) {
+    private void misplaced(ReadOnlyQueue queue, long sequence, String how, ModelQueue expected) {
         ModelElement.Content content = model.contents.get(monitor.states.value(queue.created(), sequence));
         boolean expires = content != null && content.options().timeToLive().isPresent();
         monitor.fail(

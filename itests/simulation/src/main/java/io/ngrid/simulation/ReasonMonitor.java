@@ -9,7 +9,8 @@ import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.BodyChange;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ final class ReasonMonitor {
         Map<Reason, String> traces = new HashMap<>();
         for (BodyChange change : applied.bodies()) {
             change.forEachNew((key, number, body) -> {
-                if (key != QueueState.createdOf(key)) {
+                if (key != StoredReasons.createdOf(key)) {
                     stored.add(new Reason(key, number));
                     traces.put(new Reason(key, number), FailureText.ofBody(body).stackTrace());
                 }
@@ -59,11 +60,11 @@ final class ReasonMonitor {
         failures.clear();
         if (applied.state().appliedIndex() % INTERVAL == 0) {
             Set<Reason> needed = new HashSet<>();
-            for (QueueState queue : applied.state().queues().values()) {
+            for (ReadOnlyQueue queue : applied.state().queues().values()) {
                 queue.recordsFrom(0).forEachRemaining(element -> {
                     if (element.record().reasonNumber() != 0) {
                         needed.add(
-                                new Reason(queue.reasonsKey(), element.record().reasonNumber()));
+                                new Reason(StoredReasons.key(queue), element.record().reasonNumber()));
                     }
                 });
             }
@@ -78,16 +79,16 @@ final class ReasonMonitor {
     private void checkTrace(
             GridState before, GridState after, DeliveryAction.Failing failure, Map<Reason, String> traces) {
         DeliveryRef id = failure.delivery();
-        QueueState leased = before.queue(id.queue());
+        ReadOnlyQueue leased = before.queue(id.queue());
         DeliveryRecord lease = leased == null ? null : leased.record(id.sequence());
-        QueueState queue = after.queue(id.queue());
+        ReadOnlyQueue queue = after.queue(id.queue());
         if (lease == null || lease.receipt() != id.receipt() || queue == null || queue.deadLetters() == null) {
             return; // a retry that got its stored result, or a queue that makes no dead letters
         }
-        QueueState letters = after.deadLettersOf(queue);
+        ReadOnlyQueue letters = after.deadLettersOf(queue);
         DeliveryRecord record = (letters.contains(id.sequence()) ? letters : queue).record(id.sequence());
         if (record != null) {
-            String kept = traces.getOrDefault(new Reason(queue.reasonsKey(), record.reasonNumber()), "");
+            String kept = traces.getOrDefault(new Reason(StoredReasons.key(queue), record.reasonNumber()), "");
             monitor.require(
                     kept.equals(record.deadLetter() == null ? "" : failure.stackTrace()),
                     "[Q32]",

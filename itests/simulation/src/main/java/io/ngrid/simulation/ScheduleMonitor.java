@@ -3,7 +3,7 @@ package io.ngrid.simulation;
 import io.ngrid.api.Schedule;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.state.ApplyResult;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Objects;
@@ -21,7 +21,7 @@ final class ScheduleMonitor {
     }
 
     void afterApply(ApplyResult applied) {
-        QueueState target = applied.state().queue(QUEUE);
+        ReadOnlyQueue target = applied.state().queue(QUEUE);
         if (target == null) {
             return;
         }

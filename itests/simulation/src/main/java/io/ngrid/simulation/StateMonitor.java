@@ -11,7 +11,8 @@ import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
@@ -97,7 +98,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
             monitor.heldEntries.beforeActions(entry, applied);
             applied.bodies()
                     .forEach(change -> change.forEachNew((queue, sequence, body) -> {
-                        if (queue != QueueState.createdOf(queue)) {
+                        if (queue != StoredReasons.createdOf(queue)) {
                             return; // the reason of a dead letter
                         }
                         long value = Values.decode(Envelope.payload(body));
@@ -298,7 +299,7 @@ final class StateMonitor implements LogMonitor.CommitListener {
     /** A cheap summary that can be compared after every event. */
     private static long fingerprint(GridState state) {
         long fingerprint = state.appliedEpoch() * 31 + state.time();
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             fingerprint = fingerprint * 31 + queue.hashCode();
         }
         for (MapState map : state.maps().values()) {

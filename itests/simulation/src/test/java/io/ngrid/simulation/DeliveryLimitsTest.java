@@ -16,7 +16,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.settings.DeliveryRate;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.testkit.Loss;
@@ -210,7 +210,7 @@ class DeliveryLimitsTest {
         long waitingBefore = 0;
         for (long index = 1; index <= committed(); index++) {
             GridState state = cluster.monitor().states.at(index);
-            QueueState queue = state.queue(QUEUE);
+            ReadOnlyQueue queue = state.queue(QUEUE);
             long waiting = queue == null ? 0 : queue.totalSize() - queue.held().inFlight();
             grants.addAll(Collections.nCopies((int) Math.max(0, waitingBefore - waiting), state.time()));
             waitingBefore = waiting;

@@ -11,7 +11,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.view.MemberRole;
@@ -199,7 +199,7 @@ class MigrationTest {
         for (SimulatedNode node : cluster.nodes()) {
             lead(cluster, node);
             int elements = 0;
-            for (QueueState queue : states.latest().queues().values()) {
+            for (ReadOnlyQueue queue : states.latest().queues().values()) {
                 GridClient.ReadResult page = cluster.await(
                         node.client().read(new Query.BrowseFrom(queue.settings().name(), 0, 1_000), 20 * SECOND));
                 for (int i = 0; i < page.bodies().size(); i++, elements++) {

@@ -19,7 +19,8 @@ import io.ngrid.node.schedule.Scheduler;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.runtime.worker.Consumption;
 import io.ngrid.spi.FeatureLevel;
@@ -200,7 +201,7 @@ final class Incarnation {
     private GridState handleUrgent(GridState before, long left, Duration timeout, Runnable check) {
         Map<String, Long> receipts = new HashMap<>();
         for (String name : internals.workers().queues()) {
-            QueueState queue = before.queue(name);
+            ReadOnlyQueue queue = before.queue(name);
             if (queue != null
                     && DeliveryLimits.receivable(queue, before.time(), 1) > 0
                     && (DeliveryLimits.rate(queue) != null
@@ -234,7 +235,7 @@ final class Incarnation {
     private long nanosToNextGrant(GridState state, long left) {
         long earliest = left;
         for (String name : internals.workers().queues()) {
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             if (queue != null && queue.available() > 0) {
                 long nanos = DeliveryLimits.nextDelivery(queue, state.time()) - state.time();
                 earliest = nanos > 0 ? Math.min(earliest, nanos) : earliest;
@@ -243,16 +244,16 @@ final class Incarnation {
         return earliest;
     }
 
-    private static boolean expiresBy(QueueState queue, long logTime) {
-        long next = queue.nextToExpire();
-        return queue.firstExpired(logTime) != Long.MAX_VALUE
-                || queue.firstExpiredPublication(logTime) != Long.MAX_VALUE
-                || (next != Long.MAX_VALUE && queue.expiry(next) <= logTime);
+    private static boolean expiresBy(ReadOnlyQueue queue, long logTime) {
+        long next = QueueTimes.nextToExpire(queue);
+        return QueueTimes.firstExpired(queue, logTime) != Long.MAX_VALUE
+                || QueueTimes.firstExpiredPublication(queue, logTime) != Long.MAX_VALUE
+                || (next != Long.MAX_VALUE && QueueTimes.expiry(queue, next) <= logTime);
     }
 
     /** Ignores the deliveries of clients, and those up to a receipt, which the test itself may hold. */
     static boolean isIdle(GridState state, String name, long earlierReceipts) {
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         if (queue == null) {
             return true;
         }
@@ -268,7 +269,7 @@ final class Incarnation {
     /** The renewals that the AMQP server would send for the messages of its clients during a step. */
     private static List<Action> clientRenewals(GridState state, long step) {
         List<Action> renewals = new ArrayList<>();
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             queue.leasesFrom(0).forEachRemaining(lease -> {
                 DeliveryRecord record = lease.record();
                 if (record.lastError().forClient() && record.deadline() <= state.time() + step) {

@@ -14,7 +14,8 @@ import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.worker.BatchLimits;
 import io.ngrid.runtime.worker.ListenerProxies;
 import java.time.Duration;
@@ -163,7 +164,7 @@ final class ListenerRun<E> {
         while (true) {
             untilIdle();
             GridState state = node.state();
-            QueueState rest = queueIn(state);
+            ReadOnlyQueue rest = queueIn(state);
             if (rest.totalSize() == 0) {
                 return;
             } else if (rest.isPaused()) {
@@ -180,7 +181,7 @@ final class ListenerRun<E> {
     }
 
     /** The log time until a deadline or the queue's rate may allow another delivery; negative if time does not help. */
-    private static long nanosToNextDelivery(GridState state, QueueState queue) {
+    private static long nanosToNextDelivery(GridState state, ReadOnlyQueue queue) {
         if (queue.available() > 0 && DeliveryLimits.inFlightRoom(queue) > 0) {
             long nanos = DeliveryLimits.nextDelivery(queue, state.time()) - state.time();
             // While one key of a fair queue waits, the delay of another may end.
@@ -190,14 +191,14 @@ final class ListenerRun<E> {
         return nanosToDeadline(state, queue);
     }
 
-    private static long nanosToDeadline(GridState state, QueueState queue) {
-        return queue.deadline() == DeliveryRecord.NO_DEADLINE
+    private static long nanosToDeadline(GridState state, ReadOnlyQueue queue) {
+        return QueueTimes.deadline(queue) == DeliveryRecord.NO_DEADLINE
                 ? -1
-                : Math.max(0, Math.max(queue.deadline(), state.nextDeadline()) - state.time());
+                : Math.max(0, Math.max(QueueTimes.deadline(queue), state.nextDeadline()) - state.time());
     }
 
-    private QueueState queueIn(GridState state) {
-        QueueState found = state.queue(queue.name());
+    private ReadOnlyQueue queueIn(GridState state) {
+        ReadOnlyQueue found = state.queue(queue.name());
         if (found == null) {
             throw new IllegalStateException("queue " + queue.name() + " does not exist on this test node");
         }
@@ -238,7 +239,7 @@ final class ListenerRun<E> {
 
     /** Includes the listener's last exception, and the stacks of the running handlers. */
     private AssertionError error(String problem) {
-        QueueState state = queueIn(node.state());
+        ReadOnlyQueue state = queueIn(node.state());
         int inFlight = state.held().inFlight();
         AssertionError error = new AssertionError(
                 "queue " + queue.name() + " " + problem + " (ready: " + state.size() + ", in flight: " + inFlight

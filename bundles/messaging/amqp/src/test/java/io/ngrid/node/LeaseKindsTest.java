@@ -24,7 +24,7 @@ import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.gateway.GatewayNode;
@@ -262,7 +262,7 @@ class LeaseKindsTest {
         TemporaryQueue<String> temporary = node.temporaryQueue(Codecs.string());
         temporary.onMissed(() -> lost.add("temporary queue"));
         LongSupplier deadline = () -> {
-            QueueState queue = node.applied().queue(temporary.queue().name());
+            ReadOnlyQueue queue = node.applied().queue(temporary.queue().name());
             return queue == null ? ENDED : queue.ownerDeadline();
         };
         return new Kind("temporary queue", false, deadline, temporary);
@@ -300,7 +300,7 @@ class LeaseKindsTest {
     }
 
     private long firstDeliveryDeadline(String name) {
-        QueueState queue = node.applied().queue(name);
+        ReadOnlyQueue queue = node.applied().queue(name);
         return queue == null || queue.totals().receipts() != 1 || queue.held().inFlight() == 0
                 ? ENDED
                 : queue.leasesFrom(0).next().record().deadline();

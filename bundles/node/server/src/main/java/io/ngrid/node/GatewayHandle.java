@@ -24,7 +24,8 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.LabelledScan;
 import io.ngrid.spi.gateway.Mark;
@@ -74,7 +75,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public Optional<QueueSettings> origin(String queue) {
         return Optional.ofNullable(appliedIfOpen().queue(queue))
-                .map(QueueState::origin)
+                .map(ReadOnlyQueue::origin)
                 .flatMap(this::queueSettings);
     }
 
@@ -93,7 +94,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public List<QueueSettings> subscriptionsWithSelectors(String topic) {
         return appliedIfOpen().subscriptionsWithSelectors(Names.ofTopic(topic)).stream()
-                .map(QueueState::settings)
+                .map(ReadOnlyQueue::settings)
                 .toList();
     }
 
@@ -104,7 +105,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
                 .map(GatewayHandle::describe);
     }
 
-    private static Subscription describe(QueueState queue) {
+    private static Subscription describe(ReadOnlyQueue queue) {
         return new Subscription(queue.settings(), queue.created(), queue.provenance());
     }
 
@@ -143,11 +144,11 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
     @Override
     public boolean isConsumed(String queue) {
         GridState state = appliedIfOpen();
-        QueueState found = state.queue(queue);
+        ReadOnlyQueue found = state.queue(queue);
         return found != null && (hasConsumer(found) || hasConsumer(state.deadLettersOf(found)));
     }
 
-    private boolean hasConsumer(QueueState queue) {
+    private boolean hasConsumer(ReadOnlyQueue queue) {
         return queue.held().inFlight() > 0
                 || parts.management
                         .consumingBundles(queue.settings().name())
@@ -156,15 +157,15 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
 
     @Override
     public long discarded(String queue) {
-        QueueState found = applied().queue(queue);
+        ReadOnlyQueue found = applied().queue(queue);
         return found == null ? 0 : found.discarded();
     }
 
     @Override
     public long countOlderThan(String queue, Duration age) {
         GridState state = applied();
-        QueueState found = state.queue(queue);
-        return found == null ? 0 : found.countOfferedBy(state.time() - age.toNanos());
+        ReadOnlyQueue found = state.queue(queue);
+        return found == null ? 0 : QueueTimes.countOfferedBy(found, state.time() - age.toNanos());
     }
 
     @Override
@@ -208,7 +209,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
 
     @Override
     public boolean hasApplied(String queue, DeliveryId delivery) {
-        QueueState found = applied().queue(queue);
+        ReadOnlyQueue found = applied().queue(queue);
         return found != null
                 && found.created() == delivery.queue()
                 && found.totals().receipts() >= delivery.receipt();
@@ -221,7 +222,7 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
 
     @Override
     public long lastReceipt(String queue) {
-        QueueState found = applied().queue(queue);
+        ReadOnlyQueue found = applied().queue(queue);
         return found == null ? 0 : found.totals().receipts();
     }
 

@@ -20,7 +20,7 @@ import io.ngrid.node.state.ElementStamps;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.BundleAware;
 import io.ngrid.runtime.BundleWrites;
 import io.ngrid.runtime.ContainerProblem;
@@ -206,7 +206,7 @@ final class RunningNode extends NodeHandle implements NodeAdmin, ListenerHost, B
     @Override
     public List<ElementStore.Stamped> damagedElements(String queue) {
         GridState state = applied();
-        QueueState found = state.queue(queue);
+        ReadOnlyQueue found = state.queue(queue);
         if (found == null) {
             return List.of();
         }
@@ -216,7 +216,7 @@ final class RunningNode extends NodeHandle implements NodeAdmin, ListenerHost, B
                 .toList();
     }
 
-    private static Stream<ElementStore.Stamped> damaged(QueueState queue) {
+    private static Stream<ElementStore.Stamped> damaged(ReadOnlyQueue queue) {
         return LongStream.iterate(
                         queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1))
                 .mapToObj(sequence -> new ElementStore.Stamped(sequence, ElementStamps.of(queue.record(sequence))));
@@ -406,7 +406,7 @@ final class RunningNode extends NodeHandle implements NodeAdmin, ListenerHost, B
 
     @Override
     public Optional<String> describeElement(String queue, byte[] body) {
-        QueueState found = applied().queue(queue);
+        ReadOnlyQueue found = applied().queue(queue);
         if (found == null) {
             return Optional.empty();
         }

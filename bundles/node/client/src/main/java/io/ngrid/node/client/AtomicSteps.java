@@ -16,7 +16,7 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.worker.StepOutcomes;
 import io.ngrid.spi.gateway.Mark;
 import io.ngrid.spi.gateway.StepResult;
@@ -185,7 +185,7 @@ public final class AtomicSteps {
         if (state == null || !(step instanceof QueueAction.OfferWith offer)) {
             return step;
         }
-        QueueState queue = state.queue(offer.queue());
+        ReadOnlyQueue queue = state.queue(offer.queue());
         String origin = queue == null ? null : queue.origin();
         return origin == null ? step : new DeliveryAction.SendDeadLetter(origin, offer.element());
     }

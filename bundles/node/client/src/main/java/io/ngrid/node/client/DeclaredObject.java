@@ -8,7 +8,7 @@ import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
@@ -81,7 +81,7 @@ sealed interface DeclaredObject {
 
         @Override
         public long created(GridState state) {
-            QueueState queue = state.queue(name());
+            ReadOnlyQueue queue = state.queue(name());
             return queue == null ? 0 : queue.created();
         }
 

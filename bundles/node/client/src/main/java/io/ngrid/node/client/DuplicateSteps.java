@@ -5,7 +5,8 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Deduplication;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -47,9 +48,9 @@ final class DuplicateSteps {
     }
 
     private static boolean isDuplicate(QueueAction.OfferWith offer, GridState state) {
-        QueueState queue = state.queue(offer.queue());
+        ReadOnlyQueue queue = state.queue(offer.queue());
         UUID key = offer.dedupKey();
-        return queue != null && key != null && queue.hasDedupKey(key);
+        return queue != null && key != null && Deduplication.remembers(queue, key);
     }
 
     private static IllegalStateException refusal(QueueAction.OfferWith fresh) {

@@ -10,7 +10,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.selector.MessageContent;
 import io.ngrid.spi.selector.Publication;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ final class Exclusions {
 
     private Map<UUID, QueueSettings> find(String topic) {
         Map<UUID, QueueSettings> found = new LinkedHashMap<>();
-        for (QueueState subscription : state.subscriptionsWithSelectors(topic)) {
+        for (ReadOnlyQueue subscription : state.subscriptionsWithSelectors(topic)) {
             HeaderFilter filter = subscription.settings().deliveries().filter();
             if (filter != null) {
                 filter.selectorDigest().ifPresent(digest -> found.putIfAbsent(digest, subscription.settings()));

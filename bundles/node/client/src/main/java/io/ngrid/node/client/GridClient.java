@@ -10,7 +10,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
@@ -216,7 +216,7 @@ public interface GridClient {
      */
     default @Nullable String deadLettersAfter(String queue, int attempts) {
         GridState state = state();
-        QueueState found = state == null ? null : state.queue(queue);
+        ReadOnlyQueue found = state == null ? null : state.queue(queue);
         return found == null ? null : found.deadLettersAfter(attempts);
     }
 

@@ -9,7 +9,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.selector.Condition;
 import io.ngrid.spi.selector.SelectorCache;
@@ -88,7 +88,7 @@ public final class PublicationSelectors {
         }
         String text = Objects.requireNonNull(selector(queue));
         GridState state = client.state();
-        QueueState stored = state == null ? null : state.queue(queue.name());
+        ReadOnlyQueue stored = state == null ? null : state.queue(queue.name());
         if (stored != null && text.equals(selector(stored.settings()))) {
             var _ = condition(queue);
             return;

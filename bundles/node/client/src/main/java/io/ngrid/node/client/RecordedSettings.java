@@ -7,7 +7,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +51,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
                 MapState map = state.map(name);
                 return map == null ? null : map.settings();
             }
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             return queue == null ? null : queue.settings();
         }
 
@@ -112,7 +112,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
                 map.size() > 0);
     }
 
-    private static RecordedSettings of(GridState state, QueueState queue) {
+    private static RecordedSettings of(GridState state, ReadOnlyQueue queue) {
         QueueSettings settings = queue.settings();
         String letters = queue.deadLetters();
         boolean used = queue.offered() > 0

@@ -8,7 +8,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Publications;
 import io.ngrid.node.state.RoomDemand;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.gateway.StepResult;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class StepResults {
         GridState state = Objects.requireNonNullElse(applied, GridState.EMPTY);
         String subscription = Publications.fullSubscription(response.result());
         if (subscription != null) {
-            QueueState queue = state.queue(subscription);
+            ReadOnlyQueue queue = state.queue(subscription);
             String topic = queue == null ? null : queue.settings().deliveries().topic();
             String reason = ((Result.Failed) response.result()).message();
             return unlessTooLarge(
@@ -55,7 +55,7 @@ final class StepResults {
     }
 
     private static StepResult unlessTooLarge(CompositeAction.Atomically step, GridState state, StepResult.Full full) {
-        QueueState queue = state.queue(full.queue());
+        ReadOnlyQueue queue = state.queue(full.queue());
         if (queue == null) {
             return full;
         }

@@ -12,7 +12,7 @@ import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.RoomDemand;
 import io.ngrid.node.state.WriteCost;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,7 +90,7 @@ final class TraceHeaders {
                 .flatMap(offer -> queuesOf(offer, state).stream())
                 .distinct()
                 .flatMap(name -> Stream.ofNullable(state.queue(name)))
-                .map(QueueState::settings)
+                .map(ReadOnlyQueue::settings)
                 .allMatch(queue -> {
                     Long capacity = queue.deliveries().capacityBytes();
                     return capacity == null

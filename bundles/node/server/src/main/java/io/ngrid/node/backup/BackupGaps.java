@@ -1,7 +1,7 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class BackupGaps {
     BackupGaps(Map<Long, List<Long>> gaps, @Nullable GridState current) {
         unknown = current == null && !gaps.isEmpty();
         if (current != null) {
-            for (QueueState queue : current.queues().values()) {
+            for (ReadOnlyQueue queue : current.queues().values()) {
                 gaps.getOrDefault(queue.created(), List.of()).stream()
                         .filter(queue::contains)
                         .forEach(sequence -> add(queue.settings().name(), sequence));

@@ -3,7 +3,8 @@ package io.ngrid.node.backup;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
@@ -45,7 +46,7 @@ public final class ClusterBootstrap {
         String content = (source == null ? grid.identity().cluster() : source.cluster()) + " " + grid.last() + " "
                 + old.hash() + " "
                 + old.locks().lastToken() + " "
-                + old.queues().values().map(QueueState::totalSize).mkString(" ");
+                + old.queues().values().map(ReadOnlyQueue::totalSize).mkString(" ");
         create(storage, data, node, directory, random, 0, new Restore(ClusterId.ofRestore(content), false));
     }
 
@@ -73,13 +74,13 @@ public final class ClusterBootstrap {
                 Math.max(epoch, old.appliedEpoch()) + 1, NumberFloor.choose(old.highestNumber(), Instant.now()));
         GridState state = old.inNewCluster(position, configuration);
         Map<Long, Consumer<SavedState.BodySink>> bodies = new TreeMap<>();
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             if (queue.totalSize() > 0) {
                 bodies.put(queue.created(), sink -> saved.bodies(queue.created(), sink));
             }
-            if (queue.totalSize() > 0 && queue.nextReason() > 1) {
+            if (queue.totalSize() > 0 && StoredReasons.nextNumber(queue) > 1) {
                 bodies.put(
-                        queue.reasonsKey(),
+                        StoredReasons.key(queue),
                         sink -> saved.reasons(queue.created(), SavedReasons.replacingLost(sink, cause -> {})));
             }
         }

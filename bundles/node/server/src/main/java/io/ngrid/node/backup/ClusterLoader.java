@@ -25,7 +25,7 @@ import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.admin.InternalMaps;
@@ -154,7 +154,7 @@ final class ClusterLoader implements ContentSink {
         name = owner(saved.name());
         onlyDeadLetters = !name.equals(saved.name());
         savedTtl = saved.deliveries().elementTtl();
-        QueueState existing = catalog.state().queue(name);
+        ReadOnlyQueue existing = catalog.state().queue(name);
         if (onlyDeadLetters) {
             QueueSettings current = existing == null ? QueueSettings.of(name, saved.codec()) : existing.settings();
             // Below feature level 4, dead letters of every codec were kept in a queue of codec bytes.
@@ -180,14 +180,14 @@ final class ClusterLoader implements ContentSink {
 
     /** Exports without a header, and backups below feature level 4, contain dead letters as a separate queue. */
     private String owner(String queue) {
-        QueueState existing = catalog.state().queue(queue);
+        ReadOnlyQueue existing = catalog.state().queue(queue);
         if (existing != null) {
             return Objects.requireNonNullElse(existing.origin(), queue);
         }
         return DeadLetterNames.origin(queue);
     }
 
-    private QueueState currentQueue() {
+    private ReadOnlyQueue currentQueue() {
         return catalog.state().queues().get(name).get();
     }
 
@@ -334,7 +334,7 @@ final class ClusterLoader implements ContentSink {
     private void requireEmpty(String queue) {
         requireEmpty(
                 "queue " + queue,
-                before.queues().get(queue).map(QueueState::totalSize).getOrElse(0L),
+                before.queues().get(queue).map(ReadOnlyQueue::totalSize).getOrElse(0L),
                 "ngrid:queue-purge " + queue);
     }
 

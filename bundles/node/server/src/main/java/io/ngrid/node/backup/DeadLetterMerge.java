@@ -7,7 +7,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.Units;
 import io.ngrid.spi.settings.Settings;
@@ -39,8 +39,8 @@ final class DeadLetterMerge {
     /** @param failure covers the content, the reason and the attempts; null unless the element was saved as a dead letter */
     private record Digest(UUID content, @Nullable UUID failure) {}
 
-    private final QueueState target;
-    private final QueueState letters;
+    private final ReadOnlyQueue target;
+    private final ReadOnlyQueue letters;
     private final boolean sameNumbers;
 
     /** The saved elements that the target may have, and that have not been found there. */
@@ -48,7 +48,7 @@ final class DeadLetterMerge {
 
     private final Set<Long> omitted = new TreeSet<>();
 
-    private DeadLetterMerge(QueueState saved, QueueState target, QueueState letters) {
+    private DeadLetterMerge(ReadOnlyQueue saved, ReadOnlyQueue target, ReadOnlyQueue letters) {
         this.target = target;
         this.letters = letters;
         this.sameNumbers = saved.created() == target.created();
@@ -69,7 +69,7 @@ final class DeadLetterMerge {
             Consumer<String> notes) {
         Map<Long, Set<Long>> omissions = new HashMap<>();
         data.selected().byTarget().forEach((name, saved) -> {
-            QueueState target = current.queue(name);
+            ReadOnlyQueue target = current.queue(name);
             if (target == null || target.deadLetters() == null) {
                 return;
             }

@@ -10,7 +10,8 @@ import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Deduplication;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.storage.SavedState.Damage;
@@ -47,12 +48,12 @@ public final class IntactData {
     static IntactData of(SavedGrid grid, Selection selection) {
         Losses losses = new Losses();
         SavedQueues all = grid.queues();
-        for (QueueState queue : grid.select(selection).queues()) {
-            List<QueueState> owners = queue.origin() == null ? all.ofStore(queue.created()) : List.of(queue);
+        for (ReadOnlyQueue queue : grid.select(selection).queues()) {
+            List<ReadOnlyQueue> owners = queue.origin() == null ? all.ofStore(queue.created()) : List.of(queue);
             all.bodies(queue.created(), owners, losses.ofElements(owners));
         }
         SavedQueues intact = all.with(losses.removeFrom(all.state()));
-        for (QueueState queue : new SavedSelection(intact.state(), selection).queues()) {
+        for (ReadOnlyQueue queue : new SavedSelection(intact.state(), selection).queues()) {
             intact.reasons(queue.created(), losses.ofReasons(queue.settings().name()));
         }
         return new IntactData(grid, selection, intact, losses);
@@ -98,9 +99,9 @@ public final class IntactData {
     void streamTo(ContentSink to) {
         GridState state = queues.state();
         SavedSelection selected = selected();
-        List<QueueState> selectedQueues = selected.queues();
+        List<ReadOnlyQueue> selectedQueues = selected.queues();
         List<Orphans.Queue> orphaned = grid.orphans(selection);
-        List<QueueState> topics = selected.topics();
+        List<ReadOnlyQueue> topics = selected.topics();
         List<MapState> maps = selected.maps();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
         List<SavedProducer> producers =
@@ -113,7 +114,7 @@ public final class IntactData {
         selectedQueues.forEach(queue -> streamTo(queue, selected.settingsFor(queue), to));
         orphaned.forEach(queue -> queue.streamTo(to));
         // As in a queue, the keys follow the elements, so that they never suppress a publication that is missing.
-        for (QueueState topic : topics) {
+        for (ReadOnlyQueue topic : topics) {
             String name = topic.settings().name();
             boolean intact = state.subscriptionsOf(name).stream().noneMatch(this::isDamaged);
             QueueSettings settings = Settings.QUEUE.renamed(
@@ -125,7 +126,7 @@ public final class IntactData {
                     0,
                     null,
                     false,
-                    intact ? topic.dedupKeyCount() : 0,
+                    intact ? Deduplication.keyCount(topic) : 0,
                     null,
                     state.declarations().ofQueue(name)));
             if (intact) {
@@ -147,11 +148,11 @@ public final class IntactData {
         to.end();
     }
 
-    private void streamTo(QueueState queue, QueueSettings settings, ContentSink to) {
+    private void streamTo(ReadOnlyQueue queue, QueueSettings settings, ContentSink to) {
         String name = settings.name();
         boolean renamed = !name.equals(queue.settings().name());
         GridState state = queues.state();
-        QueueState origin = selected().origin(queue);
+        ReadOnlyQueue origin = selected().origin(queue);
         if (queue.origin() == null) {
             to.queue(new ContentSink.Queue(
                     settings,
@@ -160,7 +161,7 @@ public final class IntactData {
                     state.counts(queue).dead(),
                     renamed ? null : queue.deadLetters(),
                     queue.isPaused(),
-                    isDamaged(queue) ? 0 : queue.dedupKeyCount(),
+                    isDamaged(queue) ? 0 : Deduplication.keyCount(queue),
                     renamed ? copied(queue, settings) : queue.provenance(),
                     state.declarations().ofQueue(queue.settings().name())));
             queues.elements(queue, (element, sequence) -> to.element(element));
@@ -187,12 +188,12 @@ public final class IntactData {
     }
 
     /** Deduplication keys and producer IDs are then omitted, so that the lost elements can be offered again. */
-    private boolean isDamaged(QueueState queue) {
+    private boolean isDamaged(ReadOnlyQueue queue) {
         return losses.isDamaged(queue.settings().name()) || losses.isDamaged(queue.deadLetters());
     }
 
     /** The client that created a subscription may use its copy, but must not take that for the original [Q44]. */
-    private static @Nullable Provenance copied(QueueState original, QueueSettings copy) {
+    private static @Nullable Provenance copied(ReadOnlyQueue original, QueueSettings copy) {
         String user = Objects.requireNonNullElse(original.provenance(), Provenance.DECLARED)
                 .user();
         return copy.deliveries().topic() == null ? null : new Provenance(Provenance.Kind.COPY, user);

@@ -2,7 +2,7 @@ package io.ngrid.node.backup;
 
 import io.ngrid.node.state.ElementRemoval;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.SavedState;
 import java.util.ArrayList;
@@ -29,14 +29,14 @@ final class Losses {
     private final Map<String, Long> reasons = new TreeMap<>();
 
     /** Returns a sink that records the lost elements of a queue and its dead-letter queue. */
-    SavedState.BodySink ofElements(List<QueueState> queues) {
+    SavedState.BodySink ofElements(List<ReadOnlyQueue> queues) {
         return new SavedState.BodySink() {
             @Override
             public void body(long sequence, byte[] body) {}
 
             @Override
             public void lost(long first, long last, boolean setAside, CorruptionException cause) {
-                for (QueueState queue : queues) {
+                for (ReadOnlyQueue queue : queues) {
                     for (long at = queue.elementFrom(first); at <= last; at = queue.elementFrom(at + 1)) {
                         add(queue.settings().name(), at, setAside, cause.file());
                     }

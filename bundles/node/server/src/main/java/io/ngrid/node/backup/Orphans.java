@@ -13,7 +13,8 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
@@ -103,7 +104,7 @@ final class Orphans {
                 .iterator();
         List<Queue> queues = new ArrayList<>();
         files.unlistedBodies().forEach((key, bodies) -> {
-            if (selection.equals(Selection.ALL) && QueueState.createdOf(key) == key) {
+            if (selection.equals(Selection.ALL) && StoredReasons.createdOf(key) == key) {
                 queues.add(new Queue(settings(names.next(), null), state.level(), "in queues/" + key, bodies));
             }
         });
@@ -119,7 +120,7 @@ final class Orphans {
         return queues;
     }
 
-    private static QueueSettings settings(String name, @Nullable QueueState original) {
+    private static QueueSettings settings(String name, @Nullable ReadOnlyQueue original) {
         QueueSettings plain = QueueSettings.of(name, Codecs.bytes().name());
         QueueSettings encoding = original == null ? plain : original.settings();
         return new QueueSettings(

@@ -1,7 +1,7 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.node.state.BodyChange;
-import io.ngrid.node.state.queue.QueueState.RangeConsumer;
+import io.ngrid.node.state.queue.ReadOnlyQueue.RangeConsumer;
 import io.ngrid.spi.storage.SavedState;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,8 +5,9 @@ import io.ngrid.node.state.ElementRemoval;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
-import io.ngrid.node.state.queue.QueueState.RangeConsumer;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.ReadOnlyQueue.RangeConsumer;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.storage.SavedState;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,8 @@ final class SavedQueues {
     private final SavedBodies bodies;
 
     // By creation index, because a linear search for each of many queues takes minutes.
-    private final Map<Long, List<QueueState>> stores;
-    private final Map<Long, List<QueueState>> checkpointStores;
+    private final Map<Long, List<ReadOnlyQueue>> stores;
+    private final Map<Long, List<ReadOnlyQueue>> checkpointStores;
 
     SavedQueues(GridState state, GridState checkpoint, SavedBodies bodies) {
         this.state = state;
@@ -33,8 +34,8 @@ final class SavedQueues {
         checkpointStores = byCreation(checkpoint);
     }
 
-    private static Map<Long, List<QueueState>> byCreation(GridState state) {
-        return state.queues().values().collect(Collectors.groupingBy(QueueState::created));
+    private static Map<Long, List<ReadOnlyQueue>> byCreation(GridState state) {
+        return state.queues().values().collect(Collectors.groupingBy(ReadOnlyQueue::created));
     }
 
     GridState state() {
@@ -47,16 +48,16 @@ final class SavedQueues {
     }
 
     /** A queue and its dead-letter queue. */
-    List<QueueState> ofStore(long created) {
+    List<ReadOnlyQueue> ofStore(long created) {
         return stores.getOrDefault(created, List.of());
     }
 
     /** The queue as of the checkpoint, or an empty queue if it was created later. */
-    private QueueState before(QueueState queue) {
-        QueueState before = checkpoint.queue(queue.settings().name());
+    private ReadOnlyQueue before(ReadOnlyQueue queue) {
+        ReadOnlyQueue before = checkpoint.queue(queue.settings().name());
         return before != null && before.created() == queue.created()
                 ? before
-                : QueueState.create(queue.created(), queue.settings(), 1);
+                : ReadOnlyQueue.empty(queue.created(), queue.settings());
     }
 
     /** Streams the bodies of a queue and its dead-letter queue, which share one store, in order. */
@@ -65,9 +66,9 @@ final class SavedQueues {
     }
 
     /** Streams the bodies of some of the queues that share a store, in order. */
-    void bodies(long created, List<QueueState> queues, SavedState.BodySink sink) {
+    void bodies(long created, List<ReadOnlyQueue> queues, SavedState.BodySink sink) {
         long checkpointTail = 1;
-        for (QueueState queue : ofStore(created)) {
+        for (ReadOnlyQueue queue : ofStore(created)) {
             if (queue.origin() == null) {
                 checkpointTail = before(queue).tail();
             }
@@ -76,15 +77,15 @@ final class SavedQueues {
     }
 
     /** Reads one body of a queue or its dead-letter queue. */
-    void body(QueueState source, long sequence, SavedState.BodySink sink) {
+    void body(ReadOnlyQueue source, long sequence, SavedState.BodySink sink) {
         bodies.read(source.created(), before(source).tail(), ranges -> ranges.accept(sequence, sequence), sink);
     }
 
-    private static void forEachRangeInOrder(List<QueueState> queues, RangeConsumer ranges) {
+    private static void forEachRangeInOrder(List<ReadOnlyQueue> queues, RangeConsumer ranges) {
         for (long from = 0; from != Long.MAX_VALUE; ) {
             long first = Long.MAX_VALUE;
             long end = Long.MAX_VALUE;
-            for (QueueState queue : queues) {
+            for (ReadOnlyQueue queue : queues) {
                 long next = queue.elementFrom(from);
                 if (next < first) {
                     first = next;
@@ -100,31 +101,31 @@ final class SavedQueues {
 
     /** Streams the stored reasons of a queue and its dead-letter queue in the order of their numbers [Q32]. */
     void reasons(long created, SavedState.BodySink sink) {
-        List<QueueState> queues = ofStore(created);
-        QueueState one = queues.getFirst();
-        QueueState other = queues.getLast();
+        List<ReadOnlyQueue> queues = ofStore(created);
+        ReadOnlyQueue one = queues.getFirst();
+        ReadOnlyQueue other = queues.getLast();
         bodies.read(
-                one.reasonsKey(),
+                StoredReasons.key(one),
                 firstReasonAfterCheckpoint(created),
-                ranges -> one.forEachReasonRange(other, ranges),
+                ranges -> StoredReasons.forEachRange(one, other, ranges),
                 sink);
     }
 
     /** Looks up the reasons of a queue and its dead-letter queue. It does not report lost ones, which {@link Losses} counts. */
-    SavedReasons reasonsOf(QueueState queue) {
+    SavedReasons reasonsOf(ReadOnlyQueue queue) {
         return new SavedReasons(
                 bodies, ofStore(queue.created()), firstReasonAfterCheckpoint(queue.created()), cause -> {});
     }
 
     private long firstReasonAfterCheckpoint(long created) {
         return checkpointStores.getOrDefault(created, List.of()).stream()
-                .mapToLong(QueueState::nextReason)
+                .mapToLong(StoredReasons::nextNumber)
                 .max()
                 .orElse(1);
     }
 
     /** Streams a queue with its dead letters, or a dead-letter queue alone, in the order of the sequences. */
-    void elements(QueueState queue, ObjLongConsumer<SavedElement> to) {
+    void elements(ReadOnlyQueue queue, ObjLongConsumer<SavedElement> to) {
         SavedReasons reasons = reasonsOf(queue);
         bodies(
                 queue.created(),
@@ -141,7 +142,7 @@ final class SavedQueues {
         }
         ElementRemoval removal = new ElementRemoval(state);
         elements.forEach((created, sequences) -> {
-            for (QueueState holder : ofStore(created)) {
+            for (ReadOnlyQueue holder : ofStore(created)) {
                 sequences.stream()
                         .filter(holder::contains)
                         .forEach(sequence -> removal.remove(holder.settings().name(), sequence, sequence));
@@ -160,7 +161,7 @@ final class SavedQueues {
         String where = " in the entries from " + (checkpoint.appliedIndex() + 1)
                 + " on, and only the other nodes know whether those were acknowledged";
         List<String> notes = new ArrayList<>();
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             if (queue.origin() != null || queue.isTemporary()) {
                 continue; // counted with its source queue, or not restored
             }
@@ -189,9 +190,9 @@ final class SavedQueues {
     }
 
     /** The number of elements of a queue and its dead-letter queue from one sequence up to another. */
-    private static long count(Map<Long, List<QueueState>> in, long created, long from, long to) {
+    private static long count(Map<Long, List<ReadOnlyQueue>> in, long created, long from, long to) {
         long[] count = {0};
-        for (QueueState queue : in.getOrDefault(created, List.of())) {
+        for (ReadOnlyQueue queue : in.getOrDefault(created, List.of())) {
             queue.forEachRange((first, last) ->
                     count[0] += Math.max(0, Math.min(last + 1, to) - Math.max(first, from)));
         }

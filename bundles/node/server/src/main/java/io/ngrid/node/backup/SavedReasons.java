@@ -1,8 +1,9 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.node.command.FailureText;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.SavedState;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ final class SavedReasons {
             (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 32 / REASON_BYTES);
 
     private final SavedBodies bodies;
-    private final List<QueueState> queues;
+    private final List<ReadOnlyQueue> queues;
     private final long checkpointEnd;
     private final Consumer<CorruptionException> onCorruption;
     private final long maxBytes;
@@ -43,7 +44,7 @@ final class SavedReasons {
      */
     SavedReasons(
             SavedBodies bodies,
-            List<QueueState> queues,
+            List<ReadOnlyQueue> queues,
             long checkpointEnd,
             Consumer<CorruptionException> onCorruption) {
         this(bodies, queues, checkpointEnd, onCorruption, WINDOW);
@@ -51,7 +52,7 @@ final class SavedReasons {
 
     SavedReasons(
             SavedBodies bodies,
-            List<QueueState> queues,
+            List<ReadOnlyQueue> queues,
             long checkpointEnd,
             Consumer<CorruptionException> onCorruption,
             int window) {
@@ -76,7 +77,7 @@ final class SavedReasons {
     /** Loads a window. If stack traces make it too large for the heap, shrinks it and returns false. */
     private boolean load(long sequence) {
         LongStream.Builder wanted = LongStream.builder();
-        for (QueueState queue : queues) {
+        for (ReadOnlyQueue queue : queues) {
             Iterator<RecordedElement> records = queue.recordsFrom(sequence);
             for (int i = 0; i < window && records.hasNext(); i++) {
                 wanted.add(records.next().record().reasonNumber());
@@ -92,7 +93,7 @@ final class SavedReasons {
             }
         };
         bodies.read(
-                queues.getFirst().reasonsKey(),
+                StoredReasons.key(queues.getFirst()),
                 checkpointEnd,
                 ranges -> Arrays.stream(numbers).forEach(number -> ranges.accept(number, number)),
                 replacingLost(withinLimit, onCorruption));

@@ -6,7 +6,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.settings.Settings;
@@ -45,7 +45,7 @@ record SavedSelection(GridState state, Selection selection) {
     }
 
     /** The selected queues and subscriptions. A dead-letter queue counts only if it is named, or has outlived its queue. */
-    List<QueueState> queues() {
+    List<ReadOnlyQueue> queues() {
         return state.queues()
                 .values()
                 .filter(queue -> !queue.isTemporary() && !queue.isTopic())
@@ -56,7 +56,7 @@ record SavedSelection(GridState state, Selection selection) {
                 .toJavaList();
     }
 
-    List<QueueState> topics() {
+    List<ReadOnlyQueue> topics() {
         return state.queues()
                 .values()
                 .filter(queue ->
@@ -77,13 +77,13 @@ record SavedSelection(GridState state, Selection selection) {
         return map.equals(GatewayNode.CLAIMS) || map.equals(Outboxes.MAP) || ScheduleMap.isInternal(map, state.level());
     }
 
-    private boolean isTopicSelected(QueueState subscription) {
+    private boolean isTopicSelected(ReadOnlyQueue subscription) {
         String topic = subscription.settings().deliveries().topic();
         return topic != null && Names.ofTopic(topic).equals(selection.queue());
     }
 
     /** The subscriptions of a renamed topic are renamed with it. A subscription that is renamed alone becomes an ordinary queue. */
-    QueueSettings settingsFor(QueueState queue) {
+    QueueSettings settingsFor(ReadOnlyQueue queue) {
         QueueSettings saved = queue.settings();
         String topic = saved.deliveries().topic();
         String as = selection.as();
@@ -102,11 +102,11 @@ record SavedSelection(GridState state, Selection selection) {
     }
 
     /** The selected queues by the name of the queue that gets their dead letters. One that becomes an ordinary queue has none. */
-    Map<String, QueueState> byTarget() {
-        Map<String, QueueState> targets = new TreeMap<>();
-        for (QueueState queue : queues()) {
+    Map<String, ReadOnlyQueue> byTarget() {
+        Map<String, ReadOnlyQueue> targets = new TreeMap<>();
+        for (ReadOnlyQueue queue : queues()) {
             String name = settingsFor(queue).name();
-            QueueState origin = origin(queue);
+            ReadOnlyQueue origin = origin(queue);
             if (queue.origin() == null) {
                 targets.put(name, queue);
             } else if (origin != null && name.equals(queue.settings().name())) {
@@ -118,7 +118,7 @@ record SavedSelection(GridState state, Selection selection) {
 
     /** The queue that a dead-letter queue belongs to; null for an ordinary queue, or if that queue no longer exists. */
     @Nullable
-    QueueState origin(QueueState queue) {
+    ReadOnlyQueue origin(ReadOnlyQueue queue) {
         return queue.origin() == null ? null : state.queue(queue.origin());
     }
 }

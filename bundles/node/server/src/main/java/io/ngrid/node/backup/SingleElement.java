@@ -4,7 +4,7 @@ import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.SavedItems;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.view.Selection;
@@ -27,9 +27,9 @@ final class SingleElement {
         SavedQueues queues = grid.queues();
         SavedSelection selected = grid.select(selection);
         List<Runnable> found = new ArrayList<>();
-        for (QueueState queue : selected.queues()) {
-            QueueState source = Objects.requireNonNullElse(selected.origin(queue), queue);
-            for (QueueState holder : queues.ofStore(source.created())) {
+        for (ReadOnlyQueue queue : selected.queues()) {
+            ReadOnlyQueue source = Objects.requireNonNullElse(selected.origin(queue), queue);
+            for (ReadOnlyQueue holder : queues.ofStore(source.created())) {
                 if (holder.contains(sequence)) {
                     queues.body(source, sequence, new SavedState.BodySink() {
                         @Override
@@ -61,7 +61,7 @@ final class SingleElement {
         to.end();
     }
 
-    private static void stream(SavedQueues queues, QueueState source, long sequence, byte[] body, ContentSink to) {
+    private static void stream(SavedQueues queues, ReadOnlyQueue source, long sequence, byte[] body, ContentSink to) {
         SavedReasons reasons = queues.reasonsOf(source);
         GridState state = queues.state();
         int dead = source.contains(sequence) ? 0 : 1;

@@ -11,7 +11,7 @@ import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.DeliveryOrder;
@@ -55,7 +55,7 @@ final class TargetSettings {
             QueueSettings saved,
             int level,
             @Nullable Provenance provenance,
-            @Nullable QueueState target,
+            @Nullable ReadOnlyQueue target,
             long deadLetters) {
         String subject = subject(saved);
         checkLevel(subject, saved.codec(), level);

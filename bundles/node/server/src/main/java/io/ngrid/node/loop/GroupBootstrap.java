@@ -10,7 +10,7 @@ import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -195,7 +195,7 @@ public record GroupBootstrap(
         long elements = state.queues()
                 .values()
                 .toJavaStream()
-                .mapToLong(QueueState::size)
+                .mapToLong(ReadOnlyQueue::size)
                 .sum();
         return state.queues().size() + " queues with " + elements + " elements and "
                 + state.maps().size() + " maps";

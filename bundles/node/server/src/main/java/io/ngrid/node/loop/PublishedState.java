@@ -9,7 +9,7 @@ import io.ngrid.node.loop.status.CatalogChanges;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.LinkedHashMap;
@@ -166,14 +166,14 @@ final class PublishedState {
         GridState current = state;
         return current == null
                 ? List.copyOf(releasedQueues.values())
-                : current.queues().values().map(QueueState::settings).toJavaList();
+                : current.queues().values().map(ReadOnlyQueue::settings).toJavaList();
     }
 
     Optional<QueueSettings> queue(String name) {
         GridState current = state;
         return current == null
                 ? Optional.ofNullable(releasedQueues.get(name))
-                : Optional.ofNullable(current.queue(name)).map(QueueState::settings);
+                : Optional.ofNullable(current.queue(name)).map(ReadOnlyQueue::settings);
     }
 
     Optional<MapSettings> map(String name) {

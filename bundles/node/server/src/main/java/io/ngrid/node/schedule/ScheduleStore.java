@@ -20,7 +20,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.view.Schedules;
@@ -214,7 +214,7 @@ public final class ScheduleStore {
 
     /** Returns the offer of an occurrence, or throws if the target is missing or unsuitable. */
     AtomicPart offer(Definition definition, long due) {
-        QueueState target = replica().queue(definition.target);
+        ReadOnlyQueue target = replica().queue(definition.target);
         if (target == null
                 && !Names.isTopic(definition.target)
                 && replica().queue(Names.ofTopic(Names.unqualified(definition.target))) != null) {

@@ -9,7 +9,8 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.view.NodeView;
@@ -105,12 +106,12 @@ class SavedReasonsTest {
     void batchesOfAnySizeFindEveryReason() throws Exception {
         try (NGridNode node = start();
                 SavedState files = new NqueueStorageFactory().saved(backUpDeadLetters(node), file -> {})) {
-            QueueState letters = letters(files);
+            ReadOnlyQueue letters = letters(files);
             for (int size : new int[] {1, 3, LETTERS}) {
                 SavedReasons reasons = new SavedReasons(
                         new SavedBodies(files, size),
                         List.of(letters),
-                        letters.nextReason(),
+                        StoredReasons.nextNumber(letters),
                         e -> {
                             throw e;
                         },
@@ -135,10 +136,10 @@ class SavedReasonsTest {
         }
         List<CorruptionException> reported = new ArrayList<>();
         try (SavedState files = new NqueueStorageFactory().saved(directory.resolve("node"), file -> {})) {
-            QueueState letters = letters(files);
-            corrupt(String.valueOf(letters.reasonsKey()), "reason 2");
+            ReadOnlyQueue letters = letters(files);
+            corrupt(String.valueOf(StoredReasons.key(letters)), "reason 2");
             SavedReasons reasons =
-                    new SavedReasons(new SavedBodies(files), List.of(letters), letters.nextReason(), reported::add);
+                    new SavedReasons(new SavedBodies(files), List.of(letters), StoredReasons.nextNumber(letters), reported::add);
             assertThat(read(letters, reasons))
                     .hasSize(LETTERS)
                     .startsWith(SavedReasons.LOST)
@@ -159,14 +160,14 @@ class SavedReasonsTest {
         }
     }
 
-    private static QueueState letters(SavedState files) throws IOException {
+    private static ReadOnlyQueue letters(SavedState files) throws IOException {
         return StateCodec.read(Objects.requireNonNull(files.checkpoint()).state())
                 .queues()
                 .get("q.dlq")
                 .get();
     }
 
-    private static List<String> read(QueueState letters, SavedReasons reasons) {
+    private static List<String> read(ReadOnlyQueue letters, SavedReasons reasons) {
         List<String> texts = new ArrayList<>();
         letters.recordsFrom(0)
                 .forEachRemaining(letter ->

@@ -17,7 +17,8 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.FailureText;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.runtime.FailureReason;
 import io.ngrid.runtime.StackTraceText;
 import io.ngrid.runtime.WorkerDelivery;
@@ -205,12 +206,12 @@ class StackTracesTest {
                     .isEqualTo(reasons);
         }
         try (SavedState files = new NqueueStorageFactory().saved(backup, file -> {})) {
-            QueueState letters = Objects.requireNonNull(
+            ReadOnlyQueue letters = Objects.requireNonNull(
                     StateCodec.read(Objects.requireNonNull(files.checkpoint()).state())
                             .queue("q.dlq"));
             for (int window : new int[] {2, count}) {
                 SavedReasons saved = new SavedReasons(
-                        new SavedBodies(files), List.of(letters), letters.nextReason(), e -> {}, window);
+                        new SavedBodies(files), List.of(letters), StoredReasons.nextNumber(letters), e -> {}, window);
                 for (int i = window == 2 ? count - 3 : 1; i <= count; i++) {
                     assertThat(saved.get(letters.lowestSequence() + i - 1, i))
                             .isEqualTo(new FailureText(reasons.get(i - 1), LARGEST));

@@ -11,7 +11,8 @@ import io.ngrid.node.state.PreservedState.Row;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.LastError;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
@@ -184,9 +185,9 @@ class PreservedStateTest {
                                         .get()
                                         .created(),
                                 fromFirst(List.of(TestGrid.bytes("temporary"))),
-                                PreservedState.queue(state).reasonsKey(),
+                                StoredReasons.key(PreservedState.queue(state)),
                                 reasons(grid, PreservedState.queue(state)),
-                                PreservedState.keyed(state).reasonsKey(),
+                                StoredReasons.key(PreservedState.keyed(state)),
                                 reasons(grid, PreservedState.keyed(state)))),
                 new Random(1));
         return start("source", 1);
@@ -196,11 +197,11 @@ class PreservedStateTest {
         return sink -> IntStream.range(0, bodies.size()).forEach(i -> sink.body(i + 1, bodies.get(i)));
     }
 
-    private static Consumer<SavedState.BodySink> reasons(TestGrid grid, QueueState queue) {
-        return sink -> queue.forEachReasonRange(
+    private static Consumer<SavedState.BodySink> reasons(TestGrid grid, ReadOnlyQueue queue) {
+        return sink -> StoredReasons.forEachRange(queue, 
                 grid.state.deadLettersOf(queue),
                 (first, last) -> LongStream.rangeClosed(first, last)
-                        .forEach(number -> sink.body(number, grid.bodies.read(queue.reasonsKey(), number))));
+                        .forEach(number -> sink.body(number, grid.bodies.read(StoredReasons.key(queue), number))));
     }
 
     private NodeAdmin start(String id, int number, int... peers) {
@@ -237,7 +238,7 @@ class PreservedStateTest {
                     row -> softly.assertThat(String.valueOf(row.probe().apply(state)))
                             .as(row.covers())
                             .isEqualTo(String.valueOf(expected.apply(row)))));
-            QueueState queue = PreservedState.queue(state);
+            ReadOnlyQueue queue = PreservedState.queue(state);
             List<String> bodies = new ArrayList<>();
             files.bodies(
                     queue.created(),
@@ -250,14 +251,14 @@ class PreservedStateTest {
                     state.deadLettersOf(queue).recordsFrom(0).next().record().reasonNumber();
             List<String> reasons = new ArrayList<>();
             files.bodies(
-                    queue.reasonsKey(),
+                    StoredReasons.key(queue),
                     new TreeMap<>(Map.of(number, number)),
                     (each, body) -> reasons.add(TestGrid.text(body)));
             assertThat(reasons).containsExactly("bad \"IBAN\"\n");
             assertThat(Stream.of("retrying", "retried")
                             .map(element -> lastError(node, PreservedState.sequence(state, element))))
                     .containsExactly("later", LastError.LEASE_ENDED);
-            QueueState keyed = PreservedState.keyed(state);
+            ReadOnlyQueue keyed = PreservedState.keyed(state);
             List<byte[]> wrapped = new ArrayList<>();
             files.bodies(keyed.created(), allSequences(keyed), (sequence, body) -> wrapped.add(body));
             assertThat(wrapped)
@@ -265,13 +266,13 @@ class PreservedStateTest {
                     .containsExactlyElementsOf(PreservedState.KEYED_BODIES);
 
             List<byte[]> published = new ArrayList<>();
-            QueueState subscription = PreservedState.subscription(state);
+            ReadOnlyQueue subscription = PreservedState.subscription(state);
             files.bodies(subscription.created(), allSequences(subscription), (sequence, body) -> published.add(body));
             assertThat(published).containsExactlyElementsOf(PreservedState.PUBLISHED_BODIES);
         }
     }
 
-    private static NavigableMap<Long, Long> allSequences(QueueState queue) {
+    private static NavigableMap<Long, Long> allSequences(ReadOnlyQueue queue) {
         long skipped = PreservedState.skipped(queue);
         return new TreeMap<>(Map.of(skipped + 1, skipped + queue.offered()));
     }

@@ -2,13 +2,14 @@ package io.ngrid.node.state;
 
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.node.command.Slice;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.storage.Bodies;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** A change to the store of element bodies that an entry causes. Queues are identified by their creation index, and their
- * reasons by {@link QueueState#reasonsKey}. */
+ * reasons by {@link StoredReasons#key}. */
 public sealed interface BodyChange {
     void applyTo(Bodies bodies);
 
@@ -77,7 +78,7 @@ public sealed interface BodyChange {
     }
 
     /** Releases the bodies and reasons of all elements of a queue. A list of their ranges could take more heap than the queue. */
-    record ReleaseAll(QueueState queue) implements BodyChange {
+    record ReleaseAll(ReadOnlyQueue queue) implements BodyChange {
         @Override
         public void applyTo(Bodies bodies) {
             forEachRelease(release -> release.applyTo(bodies));
@@ -86,7 +87,7 @@ public sealed interface BodyChange {
         @Override
         public void forEachRelease(Consumer<Release> consumer) {
             queue.forEachRange((first, last) -> consumer.accept(new Release(queue.created(), first, last)));
-            queue.forEachReasonRange((first, last) -> consumer.accept(new Release(queue.reasonsKey(), first, last)));
+            StoredReasons.forEachRange(queue, (first, last) -> consumer.accept(new Release(StoredReasons.key(queue), first, last)));
         }
     }
 }

@@ -18,6 +18,7 @@ import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.KeyConversion;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
@@ -408,7 +409,7 @@ final class CatalogExecution implements CatalogAction.Handler {
                         before.topic(), settings.deliveries().topic())
                 || !Objects.equals(before.filter(), settings.deliveries().filter());
         QueueState changed = KeyConversion.step(
-                existing.with(settings).restamped(execution.now()), Execution.MAX_TRANSITIONS, execution.now(), level);
+                QueueTimes.restamped(existing.with(settings), execution.now()), Execution.MAX_TRANSITIONS, execution.now(), level);
         execution.store(existing, redirected ? declared(changed) : changed);
         if (existing.deadLetters() != null) {
             QueueState letters = execution.deadLetters(existing);

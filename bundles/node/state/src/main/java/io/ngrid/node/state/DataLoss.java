@@ -4,6 +4,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.spi.settings.Settings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ final class DataLoss {
         DeliverySettings before = queue.settings().deliveries();
         DeliverySettings after = requested.deliveries();
         Duration ttl = after.elementTtl();
-        if (ttl != null && isLower(ttl, before.elementTtl()) && queue.wouldExpire(ttl.toNanos(), execution.now())) {
+        if (ttl != null && isLower(ttl, before.elementTtl()) && QueueTimes.wouldExpire(queue, ttl.toNanos(), execution.now())) {
             return "stored elements would expire";
         }
         Long letters = Settings.DEAD_LETTERS_MAX.get(after);

@@ -8,13 +8,18 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.KeyConversion;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
 import java.util.List;
@@ -257,7 +262,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     Transition endAttempt(
             QueueState leased, long sequence, DeliveryRecord record, boolean counted, long delay, FailureText failure) {
-        QueueState queue = leased.withoutFollowers(sequence, record);
+        QueueState queue = KeyOrder.withoutFollowers(leased, sequence, record);
         if (!queue.held().equals(leased.held())) {
             execution.store(leased, queue);
         }
@@ -291,10 +296,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRecord waiting =
                 delay > 0 ? record.returned(attempts, Deadlines.roundUp(now + delay)) : record.ready(attempts);
         QueueState after =
-                execution.due(queue, sequence, record).requeued(sequence, withError(queue, waiting, failure.reason()));
+                KeyOrder.requeued(execution.due(queue, sequence, record), sequence, withError(queue, waiting, failure.reason()));
         after = execution.level() < ReplayLevels.FAIR_QUEUES
                 ? after
-                : after.yieldToEarlier(sequence, record.orderingKey());
+                : KeyOrder.yieldToEarlier(after, sequence, record.orderingKey());
         execution.store(queue, execution.redrivenFirst(after, record));
         return Transition.READY;
     }
@@ -341,7 +346,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         }
         QueueState letters = execution.deadLetters(queue);
         DeliveryRecord letter = record.dead("", now, queue.sizeOf(sequence)).withReason(text, stored);
-        execution.store(queue, queue.withoutHeld(sequence, stored));
+        execution.store(queue, StoredReasons.handOver(queue, sequence, stored));
         execution.store(letters, letters.ready(sequence, letter));
     }
 
@@ -445,7 +450,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     // ---- deadlines
 
-    /** Continues the work of a queue that {@linkplain QueueState#isAdapting is adapting}, and returns the number of elements affected, up to the limit. */
+    /** Continues the work of a queue that {@linkplain ReadOnlyQueue#isAdapting is adapting}, and returns the number of elements affected, up to the limit. */
     int adapt(QueueState queue, int limit) {
         if (queue.excessDeadLetters() > 0) {
             return DeadLetterLimit.trim(execution, queue, limit);
@@ -469,17 +474,17 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             execution.transitions(queue.created(), 0, Transition.DELETED.code);
             return 1;
         }
-        RecordedElement due = queue.nextDue(now);
+        RecordedElement due = QueueTimes.nextDue(queue, now);
         if (due == null
-                && queue.dedupDeadline() <= now
+                && Deduplication.deadline(queue) <= now
                 && now >= execution.expiry().graceEnd()) {
             return KeyedOffers.expire(execution, queue, limit);
         }
         if (due != null) {
             return end(queue, due.sequence(), due.record());
         }
-        long expired = queue.firstExpired(now);
-        expired = expired == Long.MAX_VALUE ? queue.firstExpiredPublication(now) : expired;
+        long expired = QueueTimes.firstExpired(queue, now);
+        expired = expired == Long.MAX_VALUE ? QueueTimes.firstExpiredPublication(queue, now) : expired;
         return expired == Long.MAX_VALUE
                 ? expire(queue, limit)
                 : expireOne(queue, expired, Objects.requireNonNull(queue.record(expired)));
@@ -487,13 +492,13 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     /**
      * Returns a queue without the elements whose own time to live has ended, which a grace period or the limit per entry may have left [Q39].
-     * It has the same limit, so callers must still skip what {@link QueueState#unexpired} omits.
+     * It has the same limit, so callers must still skip what {@link QueueTimes#deliverable} omits.
      */
     @Nullable
     QueueState withoutExpired(String name) {
         QueueState queue = execution.queue(name);
         for (int left = Execution.MAX_TRANSITIONS; queue != null && left > 0; left--) {
-            long expired = queue.firstExpired(now);
+            long expired = QueueTimes.firstExpired(queue, now);
             if (expired == Long.MAX_VALUE) {
                 break;
             }
@@ -542,10 +547,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     /** Expires ready elements that share an offer time as one range, up to the next element with a record. */
     private int expire(QueueState queue, int limit) {
-        long first = queue.nextToExpire();
+        long first = QueueTimes.nextToExpire(queue);
         DeliveryRecord record = queue.record(first);
         if (record != null && (record.ttlExempt() || record.options().due() != 0)) {
-            execution.store(queue, queue.skipExpiry(first));
+            execution.store(queue, QueueTimes.skipExpiry(queue, first));
             return 1;
         }
         if (keepsExpiredRetries && record != null && record.attempts() > 0) {
@@ -555,9 +560,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             return expireOne(queue, first, record == null ? DeliveryRecord.offered(now, 0) : record);
         }
         int perTransition = execution.hasPromptTimers() ? EXPIRED_PER_TRANSITION : 1;
-        long end = Math.min(queue.expiryRunEnd(first), first + (long) limit * perTransition);
+        long end = Math.min(QueueTimes.expiryRunEnd(queue, first), first + (long) limit * perTransition);
         execution.release(queue, first, end - 1);
-        execution.store(queue, queue.expiredReady(first, end - first));
+        execution.store(queue, QueueTimes.expiredReady(queue, first, end - first));
         execution.transitions(queue.created(), first, Transition.EXPIRED.code);
         execution.transitions(queue.created(), end, Transition.EXPIRED.code);
         return (int) Math.ceilDiv(end - first, perTransition);

@@ -4,7 +4,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,13 +16,13 @@ import java.util.PriorityQueue;
 final class DeliveryQueries {
     private DeliveryQueries() {}
 
-    static Answer.Deliveries deliveries(GridState state, QueueState queue) {
+    static Answer.Deliveries deliveries(GridState state, ReadOnlyQueue queue) {
         String letters = queue.deadLetters();
         return new Answer.Deliveries(
                 letters == null ? "" : letters, state.counts(queue), state.oldestNanos(queue), leases(state, queue));
     }
 
-    private static List<Answer.Lease> leases(GridState state, QueueState queue) {
+    private static List<Answer.Lease> leases(GridState state, ReadOnlyQueue queue) {
         PriorityQueue<Answer.Lease> first = new PriorityQueue<>(
                 Comparator.comparingLong(Answer.Lease::remainingNanos).reversed());
         queue.forEachLease(DeliveryRecord.NO_DEADLINE, lease -> {
@@ -40,7 +40,7 @@ final class DeliveryQueries {
                 .toList();
     }
 
-    static Answer letters(GridState state, QueueState queue, Query.DeadLetters query) {
+    static Answer letters(GridState state, ReadOnlyQueue queue, Query.DeadLetters query) {
         if (queue.origin() == null) { // it has none, however many records
             return new Answer.DeadLetters(List.of());
         }

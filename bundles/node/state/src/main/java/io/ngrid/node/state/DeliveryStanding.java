@@ -6,7 +6,10 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.Standing;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +33,7 @@ public final class DeliveryStanding {
      *     asked only if the element has a TTL
      */
     public static Standing of(GridState replica, DeliveryRef id, LongSupplier logTime) {
-        QueueState queue = queue(replica, id);
+        ReadOnlyQueue queue = queue(replica, id);
         if (queue == null) {
             // A dead-letter queue has the creation index of its source, but can be created later [Q21].
             boolean deleted = replica.appliedIndex() >= id.created()
@@ -48,7 +51,7 @@ public final class DeliveryStanding {
             return Standing.PAUSED;
         }
         // Must not be stricter than DeliveryExecution, or a released element would be received again.
-        long expiry = queue.expiry(id.sequence(), lease);
+        long expiry = QueueTimes.expiry(queue, id.sequence(), lease);
         boolean expired = expiry != DeliveryRecord.NO_DEADLINE
                 && replica.expiry()
                         .isExpired(queue, id.sequence(), lease, Math.max(logTime.getAsLong(), replica.time()));
@@ -61,7 +64,7 @@ public final class DeliveryStanding {
      * @param leaseNanos the lease that the receive asked for
      */
     public static long receiveTime(GridState replica, DeliveryRef id, long leaseNanos) {
-        QueueState queue = queue(replica, id);
+        ReadOnlyQueue queue = queue(replica, id);
         DeliveryRecord lease = queue == null ? null : lease(queue, id);
         // A deadline may have been moved to the end of a grace period [Q8].
         return lease == null || lease.deadline() <= replica.expiry().graceEnd()
@@ -71,7 +74,7 @@ public final class DeliveryStanding {
 
     /** Whether the replica shows the last element of a receive from a queue as still leased to it. */
     public static boolean isLeased(GridState replica, String queue, Result.Received received) {
-        QueueState state = replica.queue(queue);
+        ReadOnlyQueue state = replica.queue(queue);
         List<Long> sequences = received.sequences();
         return state != null
                 && state.created() == received.queue()
@@ -90,8 +93,8 @@ public final class DeliveryStanding {
     }
 
     public static Followers followers(GridState replica, String name, List<DeliveryId> held) {
-        QueueState queue = replica.queue(name);
-        QueueState indexed = queue == null ? null : queue.withIndexedKeys();
+        ReadOnlyQueue queue = replica.queue(name);
+        ReadOnlyQueue indexed = queue == null ? null : KeyOrder.withIndexedKeys(QueueState.of(queue));
         List<Long> waiting = new ArrayList<>();
         for (DeliveryId id : held) {
             if (indexed == null || indexed.created() != id.queue()) {
@@ -111,7 +114,7 @@ public final class DeliveryStanding {
         return new Followers(false, waiting);
     }
 
-    private static long follower(QueueState queue, DeliveryId id, long now) {
+    private static long follower(ReadOnlyQueue queue, DeliveryId id, long now) {
         DeliveryRecord lease = lease(queue, new DeliveryRef("", id.queue(), id.sequence(), id.receipt()));
         // A gateway would prefetch the groups of a limited queue [Q56]. In a fair one, it follows them only if no other
         // element is ready.
@@ -121,17 +124,17 @@ public final class DeliveryStanding {
                 : 0;
     }
 
-    private static boolean isDue(QueueState queue, long sequence, long now) {
+    private static boolean isDue(ReadOnlyQueue queue, long sequence, long now) {
         return DeliveryLimits.nextDelivery(queue, List.of(sequence), now) <= now;
     }
 
-    private static @Nullable DeliveryRecord lease(QueueState queue, DeliveryRef id) {
+    private static @Nullable DeliveryRecord lease(ReadOnlyQueue queue, DeliveryRef id) {
         DeliveryRecord record = queue.record(id.sequence());
         return record != null && record.receipt() == id.receipt() ? record : null;
     }
 
-    private static @Nullable QueueState queue(GridState replica, DeliveryRef id) {
-        QueueState queue = replica.queue(id.queue());
+    private static @Nullable ReadOnlyQueue queue(GridState replica, DeliveryRef id) {
+        ReadOnlyQueue queue = replica.queue(id.queue());
         return queue != null && queue.created() == id.created() ? queue : null;
     }
 }

@@ -1,6 +1,7 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.state.lock.Locks;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.RecordedElement;
@@ -25,13 +26,13 @@ final class DowntimeExecution {
         if (bridged <= 0 || before.level() < ReplayLevels.DOWNTIME) {
             return;
         }
-        for (QueueState queue : before.queues().values()) {
+        for (QueueState queue : execution.allQueues()) {
             QueueState extended = extendLeases(
                     queue, DeliveryRecord.NO_DEADLINE, before.expiry(), before.time(), deadline -> deadline + bridged);
             if (queue.isTemporary()) {
                 extended = extended.ownedUntil(queue.ownerDeadline() + bridged);
             }
-            execution.store(queue, extended.postponeDedupWindows(bridged));
+            execution.store(queue, Deduplication.postponeWindows(extended, bridged));
         }
         Locks locks = before.locks();
         execution.store(new Locks(

@@ -9,7 +9,9 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
@@ -118,12 +120,12 @@ final class ElementExecution implements ElementAction.Handler {
         if (record == null || (record.status() != Status.DELAYED && record.status() != Status.RETURNED)) {
             return wrongState(queue, sequence, "is not delayed");
         }
-        if (execution.expiry().isTtlExpired(queue.expiry(sequence, record), execution.now())) {
+        if (execution.expiry().isTtlExpired(QueueTimes.expiry(queue, sequence, record), execution.now())) {
             return wrongState(queue, sequence, "has exceeded element.ttl; move it to keep it");
         }
         DeliveryRecord ready =
                 record.ready(record.attempts()).dueAt(Math.min(record.options().due(), execution.now()));
-        execution.store(queue, execution.due(released, sequence, record).requeued(sequence, ready));
+        execution.store(queue, KeyOrder.requeued(execution.due(released, sequence, record), sequence, ready));
         return DONE;
     }
 

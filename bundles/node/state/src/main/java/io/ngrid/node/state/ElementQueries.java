@@ -9,7 +9,9 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.KeyOrder;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
@@ -24,14 +26,14 @@ final class ElementQueries {
 
     private ElementQueries() {}
 
-    static Answer list(GridState state, QueueState queue, Query.Listing query) {
-        QueueState letters = state.deadLettersOf(queue);
+    static Answer list(GridState state, ReadOnlyQueue queue, Query.Listing query) {
+        ReadOnlyQueue letters = state.deadLettersOf(queue);
         ElementState wanted = query.state();
         long from = query.sequence();
         int max = Math.min(query.max(), QueueAdmin.MAX_PAGE);
         if (wanted == null) {
             boolean inQueue = queue.contains(from);
-            QueueState holder = inQueue ? queue : letters;
+            ReadOnlyQueue holder = inQueue ? queue : letters;
             if (holder.damagedCount() > 0 && holder.damagedFrom(from) == from && holder.contains(from)) {
                 return new Answer.Failed(
                         Result.Reason.WRONG_STATE,
@@ -61,9 +63,9 @@ final class ElementQueries {
         };
     }
 
-    static Answer.Listing delayed(GridState state, QueueState queue, Query.Delayed query) {
+    static Answer.Listing delayed(GridState state, ReadOnlyQueue queue, Query.Delayed query) {
         long first = query.blocked()
-                ? queue.firstBlocked(DeliveryRecord.NO_DEADLINE - 1)
+                ? KeyOrder.firstBlocked(queue, DeliveryRecord.NO_DEADLINE - 1)
                 : queue.held().delayed() + queue.held().returned() == 0 ? Answer.Listing.END : 0;
         return scan(
                 state,
@@ -75,7 +77,7 @@ final class ElementQueries {
                 Math.min(query.max(), QueueAdmin.MAX_PAGE));
     }
 
-    static Answer.Listing chosen(GridState state, QueueState queue, Query.Chosen query) {
+    static Answer.Listing chosen(GridState state, ReadOnlyQueue queue, Query.Chosen query) {
         List<Long> named = query.sequences().stream().limit(QueueAdmin.MAX_PAGE).toList();
         long delay = DeliveryLimits.nextDelivery(queue, named, state.time()) - state.time();
         if (delay > 0) {
@@ -89,13 +91,13 @@ final class ElementQueries {
                         .toList();
         return new Answer.Listing(
                 queue.created(),
-                queue.deliverable(sequences, state.time()).stream()
+                QueueTimes.deliverable(queue, sequences, state.time()).stream()
                         .map(sequence -> item(state, queue, sequence, ElementState.READY))
                         .toList(),
                 Answer.Listing.END);
     }
 
-    private static Answer.Listing ready(GridState state, QueueState queue, long from, int max) {
+    private static Answer.Listing ready(GridState state, ReadOnlyQueue queue, long from, int max) {
         List<Long> sequences = queue.readyFrom(from, max + 1L);
         return new Answer.Listing(
                 queue.created(),
@@ -109,7 +111,7 @@ final class ElementQueries {
     /** Every element that is not ready has a record, and so has every dead letter. */
     private static Answer.Listing scan(
             GridState state,
-            QueueState queue,
+            ReadOnlyQueue queue,
             ElementState wanted,
             Predicate<DeliveryRecord> filter,
             long from,
@@ -130,7 +132,7 @@ final class ElementQueries {
         return new Answer.Listing(queue.created(), items, Answer.Listing.END);
     }
 
-    private static ElementState state(QueueState queue, long sequence) {
+    private static ElementState state(ReadOnlyQueue queue, long sequence) {
         DeliveryRecord record = queue.record(sequence);
         return record == null ? ElementState.READY : state(record);
     }
@@ -143,9 +145,9 @@ final class ElementQueries {
         };
     }
 
-    private static Answer.Item item(GridState state, QueueState queue, long sequence, ElementState shown) {
+    private static Answer.Item item(GridState state, ReadOnlyQueue queue, long sequence, ElementState shown) {
         DeliveryRecord record = queue.record(sequence);
-        long offered = queue.offeredBy(sequence);
+        long offered = QueueTimes.offeredBy(queue, sequence);
         long age = offered == Long.MAX_VALUE ? -1 : Math.max(0, state.time() - offered);
         if (record == null) {
             return new Answer.Item(sequence, shown, 0, age, -1, null, null);
@@ -169,7 +171,7 @@ final class ElementQueries {
                         record.node(),
                         null,
                         record.reasonPrefix(),
-                        hasBlocker ? queue.blocker(record) : 0)
+                        hasBlocker ? KeyOrder.blocker(queue, record) : 0)
                 : new Answer.Item(
                         sequence,
                         shown,

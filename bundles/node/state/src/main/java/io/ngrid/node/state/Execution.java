@@ -26,7 +26,11 @@ import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.ElementOptions;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
@@ -68,7 +72,7 @@ final class Execution implements Action.Executor {
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
     private final ChangedNames names = new ChangedNames();
-    private Map<String, QueueState> queues;
+    private Map<String, ReadOnlyQueue> queues;
     private Map<String, MapState> maps;
     private long mapsMemory;
     private Subscriptions subscriptions;
@@ -154,7 +158,7 @@ final class Execution implements Action.Executor {
         used |= latest.voters().size() > 1 || before != null && !before.voters().equals(latest.voters());
         used |= latest.level() >= FeatureLevel.CONFIRMED_CLUSTERS && latest.equals(before); // [M2]
         if (level < ReplayLevels.DELIVERIES && latest.level() >= ReplayLevels.DELIVERIES) {
-            queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
+            allQueues().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
             maps = maps.mapValues(map -> map.withoutHistory(index));
         }
         if (level < ReplayLevels.DECLARATIONS && latest.level() >= ReplayLevels.DECLARATIONS) { // [Q57]
@@ -193,12 +197,12 @@ final class Execution implements Action.Executor {
 
     @Nullable
     QueueState queue(String name) {
-        return queues.get(name).getOrNull();
+        ReadOnlyQueue queue = queues.get(name).getOrNull();
+return queue == null ? null : QueueState.of(queue);
     }
 
     /** The queues at the time of this call. */
-    Iterable<QueueState> allQueues() {
-        return queues.values();
+    Iterable<QueueState> allQueues() { return queues.values().map(QueueState::of);
     }
 
     @Nullable
@@ -306,12 +310,12 @@ final class Execution implements Action.Executor {
 
     /** The subscriptions of a topic, by its qualified name, in alphabetical order. */
     List<QueueState> subscriptions(String topic) {
-        return Subscriptions.lookUp(subscriptions.names(topic), queues);
+        return Subscriptions.lookUp(subscriptions.names(topic), this::queue);
     }
 
     /** Those that a publication enters, in the same order. */
     List<QueueState> subscriptions(String topic, java.util.Map<String, String> headers, java.util.Set<UUID> unmatched) {
-        return Subscriptions.lookUp(subscriptions.matching(topic, headers, unmatched), queues);
+        return Subscriptions.lookUp(subscriptions.matching(topic, headers, unmatched), this::queue);
     }
 
     /** Adds to the bytes that the current action copies to subscriptions, and returns the sum [Q36]. */
@@ -322,13 +326,13 @@ final class Execution implements Action.Executor {
 
     /** Lets a redriven dead letter precede the undelivered elements that have a record's ordering key [Q27]. */
     QueueState redrivenFirst(QueueState queue, DeliveryRecord record) {
-        return level < ReplayLevels.BLOCKED_ELEMENTS ? queue : queue.yieldToRedriven(record.orderingKey());
+        return level < ReplayLevels.BLOCKED_ELEMENTS ? queue : KeyOrder.yieldToRedriven(queue, record.orderingKey());
     }
 
     /** Returns a dead letter to its source queue [Q14]. */
     QueueState redriven(QueueState queue, long sequence, @Nullable DeliveryRecord letter, int size) {
         DeliveryRecord record = DeliveryRecord.redriven(letter);
-        return redrivenFirst(queue.insert(sequence, record), record).withSize(sequence, size);
+        return redrivenFirst(KeyOrder.insert(queue, sequence, record), record).withSize(sequence, size);
     }
 
     /** Adds a deadline transition to the hash. */
@@ -338,11 +342,11 @@ final class Execution implements Action.Executor {
 
     /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState changed) {
-        QueueState after = changed.unblock(now, level);
-        after = level < ReplayLevels.COMPACT_STATE ? after : after.withoutUnusedStamps();
-        if (after.hasReleasedReasons()) {
-            long key = after.reasonsKey();
-            after = after.releaseReasons((first, last) -> bodies.add(new BodyChange.Release(key, first, last)));
+        QueueState after = KeyOrder.unblock(changed, now, level);
+        after = level < ReplayLevels.COMPACT_STATE ? after : QueueTimes.withoutUnusedStamps(after);
+        if (StoredReasons.hasReleased(after)) {
+            long key = StoredReasons.key(after);
+            after = StoredReasons.release(after, (first, last) -> bodies.add(new BodyChange.Release(key, first, last)));
         }
         if (level >= ReplayLevels.DELIVERIES) {
             expiry = expiry.changed(before, after);
@@ -420,30 +424,30 @@ final class Execution implements Action.Executor {
         if (level < ReplayLevels.COMPACT_STATE || text.isEmpty()) {
             return record;
         }
-        long number = Math.max(queue.nextReason(), letters.nextReason());
-        put(new BodyChange.Put(queue.reasonsKey(), number, Slice.of(text.toBody())));
+        long number = Math.max(StoredReasons.nextNumber(queue), StoredReasons.nextNumber(letters));
+        put(new BodyChange.Put(StoredReasons.key(queue), number, Slice.of(text.toBody())));
         return record.withReasonNumber(number);
     }
 
     /** Records the due time of an element that stops waiting [Q20]. */
     QueueState due(QueueState queue, long sequence, @Nullable DeliveryRecord before) {
-        return queue.withDueTime(sequence, before, now, level);
+        return QueueTimes.withDueTime(queue, sequence, before, now, level);
     }
 
     /** Describes what a blocked element waits for. Stored results contain the text, so it depends on the level. */
     String blocker(QueueState queue, DeliveryRecord blocked) {
-        if (queue.hasConcurrentKeys() && queue.blocker(blocked) == 0) {
+        if (queue.hasConcurrentKeys() && KeyOrder.blocker(queue, blocked) == 0) {
             return "a free slot, because its ordering key has reached key.in.flight.max";
         }
         return level < ReplayLevels.DIAGNOSIS
                 ? "an earlier element with its ordering key"
-                : "element " + queue.blocker(blocked)
+                : "element " + KeyOrder.blocker(queue, blocked)
                         + ", which has the same ordering key; deliver, move or delete that one first";
     }
 
     /** A point to which the execution can be rolled back, as long as no settings have changed. */
     record Savepoint(
-            Map<String, QueueState> queues,
+            Map<String, ReadOnlyQueue> queues,
             Map<String, MapState> maps,
             long mapsMemory,
             ExpiryIndex expiry,

@@ -8,7 +8,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.settings.Settings;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
@@ -29,7 +29,7 @@ public final class ExpectedElements {
 
     /** Whether a queue has no ready element, and the acknowledgement of its elements would neither free one nor unblock an offer. */
     public static boolean needsOffer(GridState state, String name) {
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         return queue != null
                 && !queue.isTopic()
                 && queue.size() == 0
@@ -40,13 +40,13 @@ public final class ExpectedElements {
 
     /** Whether the acknowledgement of an element without an ordering key would let no waiting call proceed. */
     public static boolean ignoresAcks(GridState state, String name) {
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         return queue != null && !queue.isStrict() && queue.hasRoom(1, 0) && !limitsInFlight(state, name);
     }
 
     /** Whether a queue is known to have {@code in.flight.max} [Q56]. */
     public static boolean limitsInFlight(@Nullable GridState state, String name) {
-        QueueState queue = state == null ? null : state.queue(name);
+        ReadOnlyQueue queue = state == null ? null : state.queue(name);
         return queue != null && Settings.IN_FLIGHT_MAX.isSet(queue.settings().deliveries());
     }
 
@@ -55,7 +55,7 @@ public final class ExpectedElements {
      * The replica may not show the delivery yet.
      */
     public static boolean followsAck(GridState state, DeliveryRef id) {
-        QueueState queue = state.queue(id.queue());
+        ReadOnlyQueue queue = state.queue(id.queue());
         if (queue == null || id.receipt() % RECEIPTS_PER_TURN == 0 || !awaitsAck(queue, id.receipt())) {
             return false;
         }
@@ -80,7 +80,7 @@ public final class ExpectedElements {
      * @param receipt that of a delivery that the caller knows of, or 0
      */
     public static boolean needsAck(GridState state, String name, long receipt) {
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         return queue != null && awaitsAck(queue, receipt);
     }
 
@@ -89,7 +89,7 @@ public final class ExpectedElements {
      * or the node that has just acknowledged would often be faster than the one that the leader wakes.
      */
     public static boolean isLeftToRotation(GridState state, String name, long receipt) {
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         long latest = queue == null ? 0 : Math.max(receipt, queue.totals().receipts());
         return queue != null
                 && latest > 0
@@ -99,7 +99,7 @@ public final class ExpectedElements {
                         || DeliveryLimits.inFlightRoom(queue) <= 1);
     }
 
-    private static boolean awaitsAck(QueueState queue, long receipt) {
+    private static boolean awaitsAck(ReadOnlyQueue queue, long receipt) {
         // Until the replica has applied a receive, it counts the received element as ready.
         long received = queue.totals().receipts() < receipt ? 1 : 0;
         if (queue.isPaused()) {
@@ -119,9 +119,9 @@ public final class ExpectedElements {
             if (part instanceof QueueAction.Offer
                     || (part instanceof QueueAction.OfferWith with && with.delayNanos() == 0)) {
                 QueueAction.Adding offer = (QueueAction.Adding) part;
-                QueueState queue = state.queue(offer.queue());
+                ReadOnlyQueue queue = state.queue(offer.queue());
                 if (Names.isTopic(offer.queue())) {
-                    Subscriptions.lookUp(FanOut.reached(state, offer), state.queues())
+                    Subscriptions.lookUp(FanOut.reached(state, offer), state::queue)
                             .forEach(to -> report(offer, to, expected));
                 } else if (queue != null) {
                     report(offer, queue, expected);
@@ -130,7 +130,7 @@ public final class ExpectedElements {
         }
     }
 
-    private static void report(QueueAction.Adding offer, QueueState queue, ObjIntConsumer<String> expected) {
+    private static void report(QueueAction.Adding offer, ReadOnlyQueue queue, ObjIntConsumer<String> expected) {
         if (queue.isBlocked()
                 || Settings.limitsDeliveries(queue.settings().deliveries())
                 || !queue.hasRoom(offer.count(), offer.bytes())) {

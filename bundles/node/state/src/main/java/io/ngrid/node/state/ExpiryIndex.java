@@ -4,8 +4,11 @@ import io.ngrid.node.collect.OrderedMap;
 import io.ngrid.node.state.ExpiryIndex.Deadline;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.KeyOrder;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -150,8 +153,8 @@ public record ExpiryIndex(
     }
 
     /** Whether an element has expired. The grace period does not apply to its own time to live [Q39]. */
-    boolean isExpired(QueueState queue, long sequence, DeliveryRecord record, long now) {
-        return record.options().expires() <= now || isTtlExpired(queue.expiry(sequence, record), now);
+    boolean isExpired(ReadOnlyQueue queue, long sequence, DeliveryRecord record, long now) {
+        return record.options().expires() <= now || isTtlExpired(QueueTimes.expiry(queue, sequence, record), now);
     }
 
     /** The deadline of a new lease. Only {@link #timerGrace} holds {@link #deadlines} back, so it must include the rest of its own. */
@@ -164,7 +167,7 @@ public record ExpiryIndex(
         return Math.max(now + 1, firstEffect); // [Q7] log time has already reached now
     }
 
-    /** The names that have the deadline 0, which includes the queues that {@linkplain QueueState#isAdapting are adapting}. */
+    /** The names that have the deadline 0, which includes the queues that {@linkplain ReadOnlyQueue#isAdapting are adapting}. */
     Stream<String> overdue() {
         return StreamSupport.stream(deadlines.spliterator(), false)
                 .map(Map.Entry::getKey)
@@ -173,8 +176,8 @@ public record ExpiryIndex(
     }
 
     /** Whether a queue still has elements whose TTL ended before the last election. An outage can leave more than one entry removes [Q8]. */
-    boolean isExpiring(QueueState queue) {
-        return timerGrace.end <= electionTime() && queue.hasExpiredBy(electionTime());
+    boolean isExpiring(ReadOnlyQueue queue) {
+        return timerGrace.end <= electionTime() && QueueTimes.hasExpiredBy(queue, electionTime());
     }
 
     /** The same for the entries of a map. */
@@ -203,13 +206,13 @@ public record ExpiryIndex(
     }
 
     /** Accounts for a change of a queue. A null argument means that it was created or deleted. */
-    public ExpiryIndex changed(@Nullable QueueState before, @Nullable QueueState after) {
-        QueueState any = before == null ? after : before;
+    public ExpiryIndex changed(@Nullable ReadOnlyQueue before, @Nullable ReadOnlyQueue after) {
+        ReadOnlyQueue any = before == null ? after : before;
         if (any == null) {
             return this;
         }
-        long oldDeadline = before == null ? DeliveryRecord.NO_DEADLINE : before.deadline();
-        long newDeadline = after == null ? DeliveryRecord.NO_DEADLINE : after.deadline();
+        long oldDeadline = before == null ? DeliveryRecord.NO_DEADLINE : QueueTimes.deadline(before);
+        long newDeadline = after == null ? DeliveryRecord.NO_DEADLINE : QueueTimes.deadline(after);
         return changed(any.settings().name(), oldDeadline, newDeadline)
                 .keysChanged(any.settings().name(), before, after)
                 .with(memory.changed(before, after));
@@ -239,9 +242,9 @@ public record ExpiryIndex(
                 : with(moved(deadlines, name, oldDeadline, newDeadline), windows, 0, 0);
     }
 
-    private ExpiryIndex keysChanged(String name, @Nullable QueueState before, @Nullable QueueState after) {
-        int moreOrdered = (after == null ? 0 : after.orderedCount()) - (before == null ? 0 : before.orderedCount());
-        int moreKeys = (after == null ? 0 : after.dedupKeyCount()) - (before == null ? 0 : before.dedupKeyCount());
+    private ExpiryIndex keysChanged(String name, @Nullable ReadOnlyQueue before, @Nullable ReadOnlyQueue after) {
+        int moreOrdered = (after == null ? 0 : KeyOrder.orderedCount(after)) - (before == null ? 0 : KeyOrder.orderedCount(before));
+        int moreKeys = (after == null ? 0 : Deduplication.keyCount(after)) - (before == null ? 0 : Deduplication.keyCount(before));
         long oldWindow = before == null ? DeliveryRecord.NO_DEADLINE : windowEnd(before);
         long newWindow = after == null ? DeliveryRecord.NO_DEADLINE : windowEnd(after);
         return moreOrdered == 0 && moreKeys == 0 && oldWindow == newWindow
@@ -249,8 +252,8 @@ public record ExpiryIndex(
                 : with(deadlines, moved(windows, name, oldWindow, newWindow), moreOrdered, moreKeys);
     }
 
-    private static long windowEnd(QueueState queue) {
-        return Math.min(queue.dedupDeadline(), queue.ownerDeadline());
+    private static long windowEnd(ReadOnlyQueue queue) {
+        return Math.min(Deduplication.deadline(queue), queue.ownerDeadline());
     }
 
     /** Most changes affect only the counters, and need no search for the first deadline. */

@@ -8,7 +8,7 @@ import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -50,12 +50,12 @@ public final class FanOut {
     }
 
     /** Such a queue is emptied when it exceeds a share, so that it never causes a publication to be refused [Q37]. */
-    public static boolean isTemporarySubscription(QueueState queue) {
+    public static boolean isTemporarySubscription(ReadOnlyQueue queue) {
         return queue.isTemporary() && queue.settings().deliveries().topic() != null;
     }
 
     /** Names a queue, subscription or topic in a message. */
-    public static String subject(QueueState queue) {
+    public static String subject(ReadOnlyQueue queue) {
         String topic = queue.settings().deliveries().topic();
         return topic == null
                 ? RejectionMessages.subject(queue.settings().name())
@@ -89,7 +89,7 @@ public final class FanOut {
     }
 
     /** Whether an offer is a publication that enters a subscription. */
-    static boolean reaches(QueueAction.Adding offer, QueueState subscription) {
+    static boolean reaches(QueueAction.Adding offer, ReadOnlyQueue subscription) {
         String topic = subscription.settings().deliveries().topic();
         return topic != null
                 && offer.queue().equals(Names.ofTopic(topic))

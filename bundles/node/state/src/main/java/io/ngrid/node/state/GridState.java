@@ -20,8 +20,10 @@ import io.ngrid.node.state.map.MapChange;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Backlog;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.Totals;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
@@ -64,7 +66,7 @@ public record GridState(
         long time,
         @Nullable Configuration configuration,
         @Nullable Configuration formation,
-        Map<String, QueueState> queues,
+        Map<String, ReadOnlyQueue> queues,
         Map<String, MapState> maps,
         Map<UUID, SessionState> sessions,
         Map<UUID, EndedSession> ended,
@@ -105,7 +107,7 @@ public record GridState(
             long time,
             @Nullable Configuration configuration,
             @Nullable Configuration formation,
-            Map<String, QueueState> queues,
+            Map<String, ReadOnlyQueue> queues,
             Map<String, MapState> maps,
             Map<UUID, SessionState> sessions,
             Map<UUID, EndedSession> ended,
@@ -207,7 +209,7 @@ public record GridState(
                 new LogEntry(position.index(), position.epoch(), time, EntryKind.CONFIGURATION, alone.encode());
         Execution execution = new Execution(this, first);
         execution.configure(configuration, alone);
-        queues.values().filter(QueueState::isTemporary).forEach(execution::delete);
+        queues.values().filter(ReadOnlyQueue::isTemporary).map(QueueState::of).forEach(execution::delete);
         maps.values().forEach(execution.owners()::removeAll);
         GridState next = execution.stateAfter(this, first, alone, null);
         // The default of downtime.max depends on the level at formation, and must survive a restore [T4].
@@ -219,7 +221,7 @@ public record GridState(
                 time,
                 alone,
                 alone.atLevel(formedAt),
-                next.queues.mapValues(queue -> queue.continuedAt(position.index())),
+                next.queues.mapValues(queue -> QueueState.of(queue).continuedAt(position.index())),
                 next.maps,
                 HashMap.empty(),
                 HashMap.empty(),
@@ -254,23 +256,23 @@ public record GridState(
         return configuration == null ? ReplayLevels.FIRST : configuration.level();
     }
 
-    public @Nullable QueueState queue(String name) {
+    public @Nullable ReadOnlyQueue queue(String name) {
         return queues.get(name).getOrNull();
     }
 
     /** The dead-letter queue of a queue; the queue itself if it is one, or has none. */
-    public QueueState deadLettersOf(QueueState queue) {
+    public ReadOnlyQueue deadLettersOf(ReadOnlyQueue queue) {
         return queue.deadLetters() == null ? queue : Objects.requireNonNull(queue(queue.deadLetters()));
     }
 
     /** The subscriptions of a topic, by its qualified name, in alphabetical order. Empty for any other name. */
-    public List<QueueState> subscriptionsOf(String topic) {
-        return Subscriptions.lookUp(subscriptions.names(topic), queues);
+    public List<ReadOnlyQueue> subscriptionsOf(String topic) {
+        return Subscriptions.lookUp(subscriptions.names(topic), this::queue);
     }
 
     /** Like {@link #subscriptionsOf}, but only those with a selector. It does not visit those with conditions on headers. */
-    public List<QueueState> subscriptionsWithSelectors(String topic) {
-        return Subscriptions.lookUp(subscriptions.withSelectors(topic), queues);
+    public List<ReadOnlyQueue> subscriptionsWithSelectors(String topic) {
+        return Subscriptions.lookUp(subscriptions.withSelectors(topic), this::queue);
     }
 
     public @Nullable MapState map(String name) {
@@ -301,7 +303,7 @@ public record GridState(
      */
     public boolean hasCreated(Action creation) {
         if (creation instanceof CatalogAction.CreateQueue queue) {
-            QueueState existing = queue(queue.settings().name());
+            ReadOnlyQueue existing = queue(queue.settings().name());
             return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), queue.settings());
         }
         MapSettings requested = ((CatalogAction.CreateMap) creation).settings();
@@ -426,9 +428,9 @@ public record GridState(
     }
 
     /** The element counts of a queue, including its dead letters [Q20]. */
-    public QueueCounts counts(QueueState queue) {
+    public QueueCounts counts(ReadOnlyQueue queue) {
         String name = queue.deadLetters();
-        QueueState letters = name == null ? null : queue(name);
+        ReadOnlyQueue letters = name == null ? null : queue(name);
         Held held = queue.held();
         Totals totals = queue.totals();
         long dead = letters == null ? 0 : letters.totalSize();
@@ -451,7 +453,7 @@ public record GridState(
     }
 
     /** The longest time for which an element of a queue has been due, in nanoseconds of log time; 0 if none is. */
-    public long oldestNanos(QueueState queue) {
+    public long oldestNanos(ReadOnlyQueue queue) {
         Backlog backlog = new Backlog(queue, time);
         return backlog.ageNanos(backlog.oldest());
     }
@@ -471,7 +473,7 @@ public record GridState(
 
     /** The number of elements that a poll could take; 0 if the queue does not exist. */
     public long readyCount(String queue) {
-        QueueState state = queue(queue);
+        ReadOnlyQueue state = queue(queue);
         return state == null ? 0 : state.available();
     }
 
@@ -493,7 +495,7 @@ public record GridState(
      * deleted, so that the offer proceeds and reports the error.
      */
     public boolean hasRoom(String queue, int count, long bytes) {
-        QueueState state = queue(queue);
+        ReadOnlyQueue state = queue(queue);
         return state == null || state.hasRoom(count, bytes);
     }
 
@@ -502,7 +504,7 @@ public record GridState(
      * always its capacity.
      */
     public long roomCount(String queue) {
-        QueueState state = queue(queue);
+        ReadOnlyQueue state = queue(queue);
         if (state == null) {
             return 0;
         }
@@ -569,6 +571,6 @@ public record GridState(
 
     @Override
     public boolean remembers(String queue, UUID dedupKey) {
-        return queues.get(queue).exists(target -> target.hasDedupKey(dedupKey));
+        return queues.get(queue).exists(target -> Deduplication.remembers(target, dedupKey));
     }
 }

@@ -6,8 +6,11 @@ import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.Slice;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.UUID;
@@ -35,8 +38,8 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
             return QueueExecution.rejectOffer(queue);
         }
         UUID key = action.dedupKey();
-        long earlier = key == null ? QueueState.UNKNOWN_KEY : queue.dedupSequence(key);
-        if (earlier != QueueState.UNKNOWN_KEY) {
+        long earlier = key == null ? Deduplication.UNKNOWN_KEY : Deduplication.sequenceOf(queue, key);
+        if (earlier != Deduplication.UNKNOWN_KEY) {
             return new Result.Offered(Result.Verdict.DUPLICATE, earlier);
         }
         Envelope envelope = execution.envelope(action.element());
@@ -69,11 +72,11 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         long sequence = withSpace.tail();
         DeliveryRecord record =
                 execution.withOptions(DeliveryRecord.offered(now, action.delayNanos()), envelope, envelope.ttlNanos());
-        QueueState after = withSpace.stamped(now);
-        after = (record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record))
+        QueueState after = QueueTimes.stamped(withSpace, now);
+        after = (record.isTrivial() ? after.append(1) : KeyOrder.insert(after.skip(1), sequence, record))
                 .withSize(sequence, action.element().length());
         if (key != null) {
-            after = after.withDedupKey(key, sequence, now);
+            after = Deduplication.withKey(after, key, sequence, now);
         }
         execution.put(new BodyChange.Put(queue.created(), sequence, action.element()));
         execution.store(queue, after);
@@ -93,7 +96,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         DeliveryRecord record = execution
                 .withOptions(DeliveryRecord.offered(now, delayNanos), execution.envelope(body), 0)
                 .exemptFromTtl();
-        QueueState after = queue.stamped(now).skip(1).insert(queue.tail(), record);
+        QueueState after = KeyOrder.insert(QueueTimes.stamped(queue, now).skip(1), queue.tail(), record);
         execution.put(new BodyChange.Put(queue.created(), queue.tail(), body));
         execution.store(queue, execution.redrivenFirst(after, record).withSize(queue.tail(), body.length()));
         return true;
@@ -102,7 +105,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
     boolean isDuplicate(QueueAction.OfferWith action) {
         QueueState queue = execution.queue(action.queue());
         UUID key = action.dedupKey();
-        return queue != null && key != null && queue.hasDedupKey(key);
+        return queue != null && key != null && Deduplication.remembers(queue, key);
     }
 
     /** Restores deduplication keys. Each refers to sequence 0, because restored elements do not keep their sequences. */
@@ -116,9 +119,9 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         }
         QueueState after = queue;
         for (SavedKey key : action.keys()) {
-            after = after.hasDedupKey(key.digest()) ? after : after.withDedupKey(key.digest(), 0, now - key.ageNanos());
+            after = Deduplication.remembers(after, key.digest()) ? after : Deduplication.withKey(after, key.digest(), 0, now - key.ageNanos());
         }
-        Result rejection = checkDedup(after.dedupKeyCount() - queue.dedupKeyCount());
+        Result rejection = checkDedup(Deduplication.keyCount(after) - Deduplication.keyCount(queue));
         if (rejection != null) {
             return rejection;
         }
@@ -131,8 +134,8 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
     static int expire(Execution execution, QueueState queue, int limit) {
         QueueState after = queue;
         int count = 0;
-        while (count < limit && after.dedupDeadline() <= execution.now()) {
-            after = after.withoutOldestDedupKey();
+        while (count < limit && Deduplication.deadline(after) <= execution.now()) {
+            after = Deduplication.withoutOldestKey(after);
             count++;
         }
         execution.store(queue, after);

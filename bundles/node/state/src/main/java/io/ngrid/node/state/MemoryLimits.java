@@ -4,7 +4,7 @@ import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ public final class MemoryLimits {
      * @param growth see {@link WriteCost#growth}
      * @param toEmpty receives the temporary subscriptions that must be emptied to make room for it [Q37]
      */
-    public @Nullable String rejection(GridState state, Action action, long growth, Consumer<QueueState> toEmpty) {
+    public @Nullable String rejection(GridState state, Action action, long growth, Consumer<ReadOnlyQueue> toEmpty) {
         boolean mapsFull = maps.isFull(state);
         boolean ample = growth == 0 || budget.isAmple(state, growth);
         if (!mapsFull && ample) {

@@ -5,7 +5,8 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.FailureText;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,8 +42,8 @@ public final class PendingReasons {
         } else {
             return null;
         }
-        QueueState queue = Objects.requireNonNull(state.queue(((Query.OnQueue) query).queue()));
-        QueueState letters = state.deadLettersOf(queue);
+        ReadOnlyQueue queue = Objects.requireNonNull(state.queue(((Query.OnQueue) query).queue()));
+        ReadOnlyQueue letters = state.deadLettersOf(queue);
         Map<Long, Long> numbers = new LinkedHashMap<>();
         for (long sequence : sequences) {
             DeliveryRecord record = (letters.contains(sequence) ? letters : queue).record(sequence);
@@ -50,7 +51,7 @@ public final class PendingReasons {
                 numbers.put(sequence, record.reasonNumber());
             }
         }
-        return numbers.isEmpty() ? null : new PendingReasons(answer, letters.reasonsKey(), numbers);
+        return numbers.isEmpty() ? null : new PendingReasons(answer, StoredReasons.key(letters), numbers);
     }
 
     /** The key of the reasons in the body store. */

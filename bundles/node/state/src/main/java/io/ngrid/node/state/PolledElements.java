@@ -4,8 +4,10 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Result.Polled;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.ElementOptions;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.ReplayLevels;
@@ -35,7 +37,7 @@ final class PolledElements {
     }
 
     private static List<Long> orderingKeys(QueueState queue, List<Long> sequences) {
-        if (queue.orderedCount() == 0) {
+        if (KeyOrder.orderedCount(queue) == 0) {
             return List.of();
         }
         List<Long> keys = new ArrayList<>(sequences.size());
@@ -143,12 +145,12 @@ final class PolledElements {
                 .withDamage(damaged);
         QueueState after;
         if (queue.origin() != null) {
-            after = queue.unpolled(sequence, record.dead(reason, execution.now(), options.size()));
+            after = KeyOrder.unpolled(queue, sequence, record.dead(reason, execution.now(), options.size()));
         } else {
-            after = (options.size() == 0 ? queue : queue.withSize(sequence, options.size())).unpolled(sequence, record);
+            after = KeyOrder.unpolled((options.size() == 0 ? queue : queue.withSize(sequence, options.size())), sequence, record);
         }
         // The expiry scan may have passed the element's position.
         execution.store(
-                queue, execution.level() < ReplayLevels.RETURNED_POLLS ? after : after.restamped(execution.now()));
+                queue, execution.level() < ReplayLevels.RETURNED_POLLS ? after : QueueTimes.restamped(after, execution.now()));
     }
 }

@@ -9,7 +9,9 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.spi.ReplayLevels;
 import java.util.Collections;
 import java.util.List;
@@ -77,7 +79,7 @@ public final class Publications {
         }
         UUID key = offer.dedupKey();
         QueueState after = published(topic, 1, matching);
-        execution.store(topic, key == null ? after : after.withDedupKey(key, topic.tail(), now));
+        execution.store(topic, key == null ? after : Deduplication.withKey(after, key, topic.tail(), now));
         return new Result.Offered(Verdict.DONE, topic.tail());
     }
 
@@ -152,7 +154,7 @@ public final class Publications {
                 if (fromDueTime) {
                     QueueState after = Objects.requireNonNull(
                             execution.queue(subscription.settings().name()));
-                    execution.store(after, after.withTtlFromDueTime(subscription.tail()));
+                    execution.store(after, QueueTimes.withTtlFromDueTime(after, subscription.tail()));
                 }
                 continue;
             }

@@ -7,7 +7,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.Turns;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -32,7 +32,7 @@ final class QueryEvaluator {
                     : answer(state, map, query, pageBytes);
         }
         String name = ((Query.OnQueue) query).queue();
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         return queue == null
                 ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(name))
                 : answer(state, queue, query);
@@ -54,7 +54,7 @@ final class QueryEvaluator {
                 : page(map, (Query.MapPage) query, pageBytes);
     }
 
-    private static Answer answer(GridState state, QueueState queue, Query query) {
+    private static Answer answer(GridState state, ReadOnlyQueue queue, Query query) {
         if (query instanceof Query.QueueSize) {
             return new Answer.Count(queue.size());
         } else if (query instanceof Query.Drainable) {
@@ -96,14 +96,14 @@ final class QueryEvaluator {
         return DeliveryQueries.letters(state, queue, (Query.DeadLetters) query);
     }
 
-    private static Answer from(QueueState queue, long sequence, int max) {
+    private static Answer from(ReadOnlyQueue queue, long sequence, int max) {
         if (max < 1) {
             return invalid("at most " + max + " elements");
         }
         return new Answer.Elements(queue.created(), queue.readyFrom(sequence, Math.min(max, MAX_ANSWER)));
     }
 
-    private static Answer after(QueueState queue, Query.BrowseAfter browse) {
+    private static Answer after(ReadOnlyQueue queue, Query.BrowseAfter browse) {
         if (browse.max() < 1 || browse.priority() < 0 || browse.priority() > OfferOptions.MAX_PRIORITY) {
             return invalid("at most " + browse.max() + " elements after priority " + browse.priority());
         }

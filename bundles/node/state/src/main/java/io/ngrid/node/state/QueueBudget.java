@@ -8,10 +8,11 @@ import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ public record QueueBudget(long bytes, String node) {
                 + itemBytes(use.kind()) * (paged ? Math.min(use.count(), DeliveryExecution.MAX_RECEIVE) : use.count());
     }
 
-    /** The estimates of {@link QueueState#memoryBytes} for items that are not packed, with the ranges that they split. */
+    /** The estimates of {@link ReadOnlyQueue#memoryBytes} for items that are not packed, with the ranges that they split. */
     private static long itemBytes(Kind kind) {
         return switch (kind) {
             case ELEMENT -> 12; // its packed size, if the queue has a capacity in bytes
@@ -71,7 +72,7 @@ public record QueueBudget(long bytes, String node) {
     }
 
     /** The memory of a queue and its dead letters. */
-    public static long usedBy(GridState state, QueueState queue) {
+    public static long usedBy(GridState state, ReadOnlyQueue queue) {
         return queue.memoryBytes() + deadLettersMemory(state, queue);
     }
 
@@ -101,15 +102,15 @@ public record QueueBudget(long bytes, String node) {
      * @param toEmpty receives the temporary subscriptions that exceed their share, unless the action is rejected [Q37]
      */
     @Nullable
-    String rejection(GridState state, Footprint footprint, Action action, Consumer<QueueState> toEmpty) {
+    String rejection(GridState state, Footprint footprint, Action action, Consumer<ReadOnlyQueue> toEmpty) {
         Map<String, Demand> demands = demands(state, footprint);
         long free = bytes - state.queuesMemory().bytes();
         String reason = rejection(state, demands, action, free, toEmpty);
         if (reason == null) {
             return null;
         }
-        List<QueueState> discardable = largerTemporarySubscriptions(state);
-        long freed = discardable.stream().mapToLong(QueueState::memoryBytes).sum();
+        List<ReadOnlyQueue> discardable = largerTemporarySubscriptions(state);
+        long freed = discardable.stream().mapToLong(ReadOnlyQueue::memoryBytes).sum();
         // A queue that has taken most of the budget must not empty them for the sake of a few more elements.
         if (freed < bytes / 32 || rejection(state, demands, action, free + freed, toEmpty) != null) {
             return reason;
@@ -137,22 +138,22 @@ public record QueueBudget(long bytes, String node) {
     }
 
     /** Those that take at least their average. Each may be within its share while they take the whole budget together. */
-    private static List<QueueState> largerTemporarySubscriptions(GridState state) {
-        List<QueueState> all = new ArrayList<>();
+    private static List<ReadOnlyQueue> largerTemporarySubscriptions(GridState state) {
+        List<ReadOnlyQueue> all = new ArrayList<>();
         for (String topic : state.subscriptions().byTopic().keySet()) {
             all.addAll(state.subscriptionsOf(topic));
         }
         all.removeIf(queue -> !queue.isTemporary());
-        long average = all.stream().mapToLong(QueueState::memoryBytes).sum() / Math.max(1, all.size());
+        long average = all.stream().mapToLong(ReadOnlyQueue::memoryBytes).sum() / Math.max(1, all.size());
         all.removeIf(queue -> queue.memoryBytes() < average);
         return all;
     }
 
     private @Nullable String rejection(
-            GridState state, Map<String, Demand> demands, Action action, long free, Consumer<QueueState> toEmpty) {
+            GridState state, Map<String, Demand> demands, Action action, long free, Consumer<ReadOnlyQueue> toEmpty) {
         long offeredBytes = action.bytes();
         long growth = demands.values().stream().mapToLong(Demand::shared).sum();
-        List<QueueState> exceeding = new ArrayList<>();
+        List<ReadOnlyQueue> exceeding = new ArrayList<>();
         long temporary = 0;
         for (Demand demand : demands.values()) {
             String reason = rejection(state, action, demand, free, growth, offeredBytes);
@@ -177,7 +178,7 @@ public record QueueBudget(long bytes, String node) {
 
     private @Nullable String rejection(
             GridState state, Action action, Demand demand, long free, long growth, long offeredBytes) {
-        QueueState queue = demand.queue;
+        ReadOnlyQueue queue = demand.queue;
         long letters = deadLettersMemory(state, queue);
         long used = queue.memoryBytes() + letters;
         long minimum = minimumShare(state);
@@ -227,7 +228,7 @@ public record QueueBudget(long bytes, String node) {
      * Whether the elements that an action acknowledges or drops take as much memory as those that it offers. Of ready elements, only those
      * with an ordering key, a priority or a time to live take any.
      */
-    private static boolean replaces(QueueState queue, Demand demand, long offeredBytes) {
+    private static boolean replaces(ReadOnlyQueue queue, Demand demand, long offeredBytes) {
         if (demand.kinds.contains(Kind.DEDUP_KEY) || demand.kinds.contains(Kind.DEAD_LETTER)) {
             return false;
         }
@@ -249,7 +250,7 @@ public record QueueBudget(long bytes, String node) {
         return old.orderingKey() != 0 || offered.equals(EnumSet.of(Kind.ELEMENT, Kind.OPTIONS));
     }
 
-    private static boolean takesOnlyRecords(QueueState queue, Action receive, long count) {
+    private static boolean takesOnlyRecords(ReadOnlyQueue queue, Action receive, long count) {
         if (receive instanceof DeliveryAction.ReceiveChosen chosen) {
             return chosen.sequences().stream()
                     .allMatch(sequence -> queue.record(sequence) != null || !queue.isReady(sequence));
@@ -259,14 +260,14 @@ public record QueueBudget(long bytes, String node) {
     }
 
     /** Whether a receive would take only elements that already have a record, such as redriven ones, and so add none. */
-    private static boolean nextHaveRecords(QueueState queue, long count) {
+    private static boolean nextHaveRecords(ReadOnlyQueue queue, long count) {
         List<Long> next = queue.inDeliveryOrder(0, (int) Math.min(count, DeliveryExecution.MAX_RECEIVE));
         return !next.isEmpty() && next.stream().allMatch(sequence -> queue.record(sequence) != null);
     }
 
     /** Addresses the largest part of a queue's memory. */
-    private static String remedy(QueueState queue, long letters) {
-        long keys = queue.dedupBytes();
+    private static String remedy(ReadOnlyQueue queue, long letters) {
+        long keys = Deduplication.memoryBytes(queue);
         long elements = queue.memoryBytes() - keys;
         if (letters > Math.max(keys, elements)) {
             return "Purge or redrive its dead letters";
@@ -286,7 +287,7 @@ public record QueueBudget(long bytes, String node) {
                 bytes / (4L * Math.max(16, state.queues().size())));
     }
 
-    private String message(GridState state, QueueState queue, String rejected, String remedy) {
+    private String message(GridState state, ReadOnlyQueue queue, String rejected, String remedy) {
         return FanOut.subject(queue) + " has no memory left for " + rejected
                 + (queue.isTopic() || queue.isTemporary() ? ": it takes " : ": with its dead letters it takes ")
                 + usedBy(state, queue) + " bytes on every node, all queues take "
@@ -294,9 +295,9 @@ public record QueueBudget(long bytes, String node) {
                 + ". To raise the budget, raise the heap or queues.memory.max, first on " + node;
     }
 
-    private static long deadLettersMemory(GridState state, QueueState queue) {
+    private static long deadLettersMemory(GridState state, ReadOnlyQueue queue) {
         String name = queue.deadLetters();
-        QueueState letters = name == null ? null : state.queue(name);
+        ReadOnlyQueue letters = name == null ? null : state.queue(name);
         return letters == null ? 0 : letters.memoryBytes();
     }
 
@@ -308,9 +309,9 @@ public record QueueBudget(long bytes, String node) {
         long elements;
         final List<Long> acks = new ArrayList<>();
         long leases;
-        final QueueState queue;
+        final ReadOnlyQueue queue;
 
-        Demand(QueueState queue) {
+        Demand(ReadOnlyQueue queue) {
             this.queue = queue;
         }
 
@@ -327,7 +328,7 @@ public record QueueBudget(long bytes, String node) {
     private static Map<String, Demand> demands(GridState state, Footprint footprint) {
         Map<String, Demand> demands = new LinkedHashMap<>();
         for (Use use : footprint.uses()) {
-            QueueState queue = state.queue(use.queue());
+            ReadOnlyQueue queue = state.queue(use.queue());
             if (queue == null || queue.origin() != null) {
                 continue; // the state machine reports these
             }

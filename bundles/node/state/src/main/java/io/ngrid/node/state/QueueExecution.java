@@ -16,7 +16,9 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.node.state.queue.Turns;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
@@ -221,7 +223,7 @@ final class QueueExecution implements QueueAction.Handler {
                     SavedItems.toRecord(element, now), envelope, SavedItems.ownTtl(element, envelope));
             if (element.deadLetter() != null) {
                 after = after.skip(1);
-                letters = letters.insert(sequence, execution.storeReason(after, letters, record, element.stackTrace()));
+                letters = KeyOrder.insert(letters, sequence, execution.storeReason(after, letters, record, element.stackTrace()));
             } else {
                 record = execution.storeError(after, letters, record, element.lastError());
                 if (SavedItems.isDelayedPublication(element, queue.settings().deliveries(), level)) {
@@ -229,7 +231,7 @@ final class QueueExecution implements QueueAction.Handler {
                 }
                 after = stamped(
                         after, element, envelope.ttlNanos(), record.options().due() != 0);
-                after = record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record);
+                after = record.isTrivial() ? after.append(1) : KeyOrder.insert(after.skip(1), sequence, record);
                 after = execution.redrivenFirst(after, record).withSize(sequence, element.body().length);
             }
         }
@@ -256,7 +258,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     private QueueState stamped(QueueState queue) {
-        return level < ReplayLevels.DELIVERIES ? queue : queue.stamped(now);
+        return level < ReplayLevels.DELIVERIES ? queue : QueueTimes.stamped(queue, now);
     }
 
     private QueueState stamped(QueueState queue, SavedElement next, long ownTtl, boolean fromDueTime) {
@@ -267,10 +269,10 @@ final class QueueExecution implements QueueAction.Handler {
         if (next.ttlNanos() == RestoreAction.NO_TTL || fromDueTime) {
             // Expiry proceeds in sequence order, so a recent offer time would postpone it for the older elements that
             // follow.
-            return queue.totalSize() > 0 ? queue : queue.backdated(now - ttl);
+            return queue.totalSize() > 0 ? queue : QueueTimes.backdated(queue, now - ttl);
         }
         long whole = ownTtl == 0 ? ttl : Math.min(ttl, ownTtl); // the saved time is what remains of the shorter one
-        return queue.backdated(now - Math.max(0, whole - next.ttlNanos()));
+        return QueueTimes.backdated(queue, now - Math.max(0, whole - next.ttlNanos()));
     }
 
     /** Makes room by dropping the oldest elements if the policy allows. Returns null if the new elements cannot fit. */
@@ -286,7 +288,7 @@ final class QueueExecution implements QueueAction.Handler {
         int kept = evicts ? 0 : level < ReplayLevels.BLOCKED_ELEMENTS ? held.all() : held.timed();
         if (queue.settings().fullPolicy() == FullPolicy.REJECT
                 || count > queue.settings().capacity() - kept
-                || !queue.cleared().hasRoom(count, bytes)) {
+                || !queue.hasRoomWhenEmpty(count, bytes)) {
             return null;
         }
         Execution.Savepoint savepoint = execution.savepoint();
@@ -335,7 +337,7 @@ final class QueueExecution implements QueueAction.Handler {
      */
     private @Nullable QueueState dropOldest(QueueState queue, long max, boolean evicts) {
         long ready = queue.readyFrom(0);
-        long blocked = level < ReplayLevels.BLOCKED_ELEMENTS ? Long.MAX_VALUE : queue.firstBlocked(now);
+        long blocked = level < ReplayLevels.BLOCKED_ELEMENTS ? Long.MAX_VALUE : KeyOrder.firstBlocked(queue, now);
         long single = Math.min(ready, blocked) == Long.MAX_VALUE && evicts ? queue.lowestSequence() : blocked;
         if (single < ready) {
             execution.release(queue, single, single);
@@ -356,7 +358,7 @@ final class QueueExecution implements QueueAction.Handler {
             return pollInTurns(queue, allowed);
         }
         List<Long> next = queue.isBlocked() || allowed == 0 ? List.of() : queue.inDeliveryOrder(0, allowed);
-        List<Long> taken = queue.deliverable(next, now);
+        List<Long> taken = QueueTimes.deliverable(queue, next, now);
         if (!taken.isEmpty()) {
             QueueState rest = queue.usesPriorities() || taken.size() < next.size()
                     ? removeEach(queue, taken)

@@ -1,10 +1,10 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sum of {@link QueueState#memoryBytes} over all queues, including dead-letter queues. It is updated with each change, so that no work
+ * The sum of {@link ReadOnlyQueue#memoryBytes} over all queues, including dead-letter queues. It is updated with each change, so that no work
  * depends on the number of idle queues. Immutable.
  *
  * <p>The estimates depend on how this node has packed the state, and can differ between nodes. They must not affect the result of an entry,
@@ -16,7 +16,7 @@ public record QueueMemory(long bytes) {
 
     static final QueueMemory NONE = new QueueMemory(0);
 
-    QueueMemory changed(@Nullable QueueState before, @Nullable QueueState after) {
+    QueueMemory changed(@Nullable ReadOnlyQueue before, @Nullable ReadOnlyQueue after) {
         long from = before == null ? 0 : before.memoryBytes();
         long to = after == null ? 0 : after.memoryBytes();
         return from == to ? this : new QueueMemory(bytes + to - from);

@@ -8,7 +8,10 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.Turns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,7 +57,7 @@ final class Receives {
 
     private QueueState leaseInOrder(QueueState queue, int max, DeliveryAction.Receive action) {
         QueueState after = queue;
-        List<Long> ready = queue.deliverable(queue.inDeliveryOrder(0, max), now);
+        List<Long> ready = QueueTimes.deliverable(queue, queue.inDeliveryOrder(0, max), now);
         for (int i = 0; i < ready.size() && !ended; i++) {
             after = lease(after, ready.get(i), action, 0);
         }
@@ -79,7 +82,7 @@ final class Receives {
         }
         int allowed = allowed(queue, max);
         QueueState after = queue;
-        for (long sequence : queue.isBlocked() ? List.<Long>of() : queue.deliverable(action.sequences(), now)) {
+        for (long sequence : queue.isBlocked() ? List.<Long>of() : QueueTimes.deliverable(queue, action.sequences(), now)) {
             if (hasRoom(allowed)
                     && after.isReady(sequence)
                     && (!queue.isStrict() || after.readyFrom(0) == sequence)
@@ -98,7 +101,7 @@ final class Receives {
         if (queue.isBlocked() || queue.origin() != null) {
             return Result.Received.NOTHING;
         }
-        QueueState after = queue.withIndexedKeys();
+        QueueState after = KeyOrder.withIndexedKeys(queue);
         // In a fair queue, the keys that the consumer has received least recently come first, and then they take turns.
         Queue<Holder> holders =
                 queue.isFair() ? new ArrayDeque<>() : new PriorityQueue<>(Comparator.comparingLong(Holder::follower));
@@ -140,8 +143,8 @@ final class Receives {
     }
 
     /** The element that can be leased after those of a key that are in flight, or 0. The keys must be indexed. */
-    static long follower(QueueState queue, long key, long now) {
-        long follower = queue.follower(key, now);
+    static long follower(ReadOnlyQueue queue, long key, long now) {
+        long follower = KeyOrder.follower(queue, key, now);
         return follower == 0 || isDeliveredAlone(queue, queue.record(follower)) ? 0 : follower;
     }
 
@@ -202,7 +205,7 @@ final class Receives {
      * An element that may be crashing its consumer is delivered alone, so that it does not use up the attempts of
      * others [Q10].
      */
-    private static boolean isDeliveredAlone(QueueState queue, @Nullable DeliveryRecord before) {
+    private static boolean isDeliveredAlone(ReadOnlyQueue queue, @Nullable DeliveryRecord before) {
         if (before != null && before.lastError().isSuspect()) { // [Q45]
             return true;
         }

@@ -1,7 +1,8 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.storage.Checkpoints;
@@ -23,12 +24,12 @@ import java.util.stream.LongStream;
  */
 public final class ReferencedBodies implements Checkpoints.LiveBodies {
     /** A queue shares its creation index with its dead-letter queue. */
-    private final Map<Long, List<QueueState>> queues = new HashMap<>();
+    private final Map<Long, List<ReadOnlyQueue>> queues = new HashMap<>();
 
     private final Map<Long, List<Result.Polled>> polls = new HashMap<>();
 
     public ReferencedBodies(GridState state) {
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             queues.computeIfAbsent(queue.created(), created -> new ArrayList<>(2))
                     .add(queue);
         }
@@ -49,10 +50,10 @@ public final class ReferencedBodies implements Checkpoints.LiveBodies {
      */
     @Override
     public LongPredicate of(long queue) {
-        long created = QueueState.createdOf(queue);
-        List<QueueState> existing = queues.getOrDefault(created, List.of());
+        long created = StoredReasons.createdOf(queue);
+        List<ReadOnlyQueue> existing = queues.getOrDefault(created, List.of());
         if (queue != created) {
-            return number -> existing.stream().anyMatch(each -> each.hasReason(number));
+            return number -> existing.stream().anyMatch(each -> StoredReasons.contains(each, number));
         }
         Set<Long> polled = new HashSet<>();
         polls.getOrDefault(queue, List.of()).forEach(taken -> polled.addAll(taken.sequences()));
@@ -61,13 +62,13 @@ public final class ReferencedBodies implements Checkpoints.LiveBodies {
 
     @Override
     public LongStream between(long queue, long first, long last) {
-        boolean reasons = queue != QueueState.createdOf(queue);
+        boolean reasons = queue != StoredReasons.createdOf(queue);
         TreeSet<Long> polled = new TreeSet<>(Collections.singleton(Long.MAX_VALUE));
         polls.getOrDefault(queue, List.of()).forEach(taken -> polled.addAll(taken.sequences()));
         LongUnaryOperator ceiling = from -> {
             long next = polled.tailSet(from).first();
-            for (QueueState each : queuesOf(QueueState.createdOf(queue))) {
-                next = Math.min(next, reasons ? each.reasonFrom(from) : each.elementFrom(from));
+            for (ReadOnlyQueue each : queuesOf(StoredReasons.createdOf(queue))) {
+                next = Math.min(next, reasons ? StoredReasons.numberFrom(each, from) : each.elementFrom(from));
             }
             return next;
         };
@@ -78,7 +79,7 @@ public final class ReferencedBodies implements Checkpoints.LiveBodies {
     }
 
     /** The queue with a creation index and its dead-letter queue, as far as they exist. */
-    public List<QueueState> queuesOf(long created) {
+    public List<ReadOnlyQueue> queuesOf(long created) {
         return queues.getOrDefault(created, List.of());
     }
 }

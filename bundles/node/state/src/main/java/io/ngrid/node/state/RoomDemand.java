@@ -3,7 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -15,7 +15,7 @@ import java.util.UUID;
  */
 public record RoomDemand(int count, long bytes, long largest) {
     public static RoomDemand of(GridState state, Action action, String queue) {
-        QueueState target = state.queue(queue);
+        ReadOnlyQueue target = state.queue(queue);
         Set<UUID> keys = new HashSet<>();
         int count = 0;
         long bytes = 0;
@@ -39,7 +39,7 @@ public record RoomDemand(int count, long bytes, long largest) {
     }
 
     /** The part of this demand that must fit at the same time, because the queue drops no element for another. */
-    public RoomDemand simultaneous(QueueState queue) {
+    public RoomDemand simultaneous(ReadOnlyQueue queue) {
         return queue.settings().fullPolicy() == FullPolicy.REJECT ? this : new RoomDemand(1, largest, largest);
     }
 }

@@ -13,8 +13,10 @@ import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
@@ -33,14 +35,14 @@ public final class SavedItems {
      * @param reasons reads a reason with its stack trace from the body store by its number [Q32]
      */
     public static SavedElement element(
-            GridState state, QueueState queue, long sequence, byte[] body, LongFunction<FailureText> reasons) {
+            GridState state, ReadOnlyQueue queue, long sequence, byte[] body, LongFunction<FailureText> reasons) {
         String letters = queue.deadLetters();
-        QueueState owner = letters == null || queue.contains(sequence)
+        ReadOnlyQueue owner = letters == null || queue.contains(sequence)
                 ? queue
                 : state.queues().get(letters).get();
         long now = state.time();
         DeliveryRecord record = owner.record(sequence);
-        long expiry = record == null ? owner.expiry(sequence) : owner.expiry(sequence, record);
+        long expiry = record == null ? QueueTimes.expiry(owner, sequence) : QueueTimes.expiry(owner, sequence, record);
         // The TTL of a delayed publication has not begun, so more than the whole of it remains.
         boolean unbounded =
                 owner.ttlNanos() == 0 || (record != null && record.options().due() > now);
@@ -154,8 +156,8 @@ public final class SavedItems {
     }
 
     /** Passes the deduplication keys of a queue to a consumer, oldest first. */
-    public static void forEachKey(GridState state, QueueState queue, Consumer<SavedKey> to) {
-        queue.forEachDedupKey((key, time) ->
+    public static void forEachKey(GridState state, ReadOnlyQueue queue, Consumer<SavedKey> to) {
+        Deduplication.forEachKey(queue, (key, time) ->
                 to.accept(new SavedKey(key, Math.min(state.time() - time, RestoreAction.MAX_NANOS))));
     }
 }

@@ -4,7 +4,7 @@ import io.ngrid.api.OfferOptions;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ public final class ScanCursor {
      * @param unwanted whether an element counts as skipped
      */
     public List<Long> next(
-            GridState state, QueueState queue, List<Long> newlySkipped, LongPredicate unwanted, int max) {
+            GridState state, ReadOnlyQueue queue, List<Long> newlySkipped, LongPredicate unwanted, int max) {
         boolean sameQueue = created == queue.created();
         boolean ignoresPriorities = queue.isStrict() || queue.origin() != null;
         if (!sameQueue || bySequence != ignoresPriorities) {
@@ -66,14 +66,14 @@ public final class ScanCursor {
     private static final class Candidates {
         private record Waiting(long notBefore, long sequence) {}
 
-        private final QueueState queue;
+        private final ReadOnlyQueue queue;
         private final long now;
         private final int max;
         private final List<Long> due = new ArrayList<>();
         private final TreeSet<Waiting> waiting =
                 new TreeSet<>(Comparator.comparingLong(Waiting::notBefore).thenComparingLong(Waiting::sequence));
 
-        Candidates(QueueState queue, long now, int max) {
+        Candidates(ReadOnlyQueue queue, long now, int max) {
             this.queue = queue;
             this.now = now;
             this.max = max;
@@ -108,11 +108,11 @@ public final class ScanCursor {
         return bySequence ? 0 : OfferOptions.MAX_PRIORITY;
     }
 
-    private long readyFrom(QueueState queue, int priority, long sequence) {
+    private long readyFrom(ReadOnlyQueue queue, int priority, long sequence) {
         return bySequence ? queue.readyFrom(sequence) : queue.readyWithPriority(priority, sequence);
     }
 
-    private void skip(QueueState queue, long sequence) {
+    private void skip(ReadOnlyQueue queue, long sequence) {
         for (int priority = highestPriority(); priority >= 0; priority--) {
             if (readyFrom(queue, priority, sequence) == sequence) {
                 Map.Entry<Long, Long> range = skipped.get(priority).floorEntry(sequence);
@@ -125,7 +125,7 @@ public final class ScanCursor {
     }
 
     /** Also joins the ranges that it passes, and forgets those without a ready element. */
-    private void collect(GridState state, QueueState queue, int priority, LongPredicate unwanted, Candidates found) {
+    private void collect(GridState state, ReadOnlyQueue queue, int priority, LongPredicate unwanted, Candidates found) {
         TreeMap<Long, Long> ranges = skipped.get(priority);
         long previous = NONE; // the start of the range that ends at from
         long from = 0;
@@ -165,7 +165,7 @@ public final class ScanCursor {
     }
 
     /** Whether an element in a range is held, or can arrive with its sequence from the dead-letter queue or its source. */
-    private static boolean canReturn(GridState state, QueueState queue, long from, long end) {
+    private static boolean canReturn(GridState state, ReadOnlyQueue queue, long from, long end) {
         if (from == end) {
             return false;
         }

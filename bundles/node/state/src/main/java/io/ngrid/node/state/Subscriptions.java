@@ -3,7 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.Names;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.Map;
 import io.vavr.collection.Set;
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ public record Subscriptions(Map<String, Set<String>> byTopic, Map<String, Filter
     static final Subscriptions NONE = new Subscriptions(HashMap.empty(), HashMap.empty());
 
     /** Accounts for a change of a queue. A null argument means that it was created or deleted. */
-    Subscriptions changed(@Nullable QueueState before, @Nullable QueueState after) {
+    Subscriptions changed(@Nullable ReadOnlyQueue before, @Nullable ReadOnlyQueue after) {
         DeliverySettings from =
                 before == null ? DeliverySettings.UNSET : before.settings().deliveries();
         DeliverySettings to =
@@ -77,9 +78,9 @@ public record Subscriptions(Map<String, Set<String>> byTopic, Map<String, Filter
         return names;
     }
 
-    static List<QueueState> lookUp(Iterable<String> names, Map<String, QueueState> queues) {
-        List<QueueState> found = new ArrayList<>();
-        names.forEach(name -> found.add(queues.get(name).get()));
+    static <Q extends ReadOnlyQueue> List<Q> lookUp(Iterable<String> names, Function<String, @Nullable Q> queues) {
+        List<Q> found = new ArrayList<>();
+        names.forEach(name -> found.add(Objects.requireNonNull(queues.apply(name))));
         return found;
     }
 }

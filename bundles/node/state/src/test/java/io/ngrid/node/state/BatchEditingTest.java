@@ -16,7 +16,7 @@ import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
@@ -103,7 +103,7 @@ class BatchEditingTest {
 
             BodyChanges.apply(before.apply(entry).bodies(), merged);
             assertThat(merged.matches(grid.state)).isTrue();
-            QueueState queue = grid.state.queue("q");
+            ReadOnlyQueue queue = grid.state.queue("q");
             queue.forEachRange((from, to) ->
                     assertThat(merged.read(queue.created(), to)).isEqualTo(grid.bodies.read(queue.created(), to)));
         }

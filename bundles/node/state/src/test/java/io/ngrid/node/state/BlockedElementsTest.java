@@ -22,7 +22,7 @@ import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
@@ -428,7 +428,7 @@ class BlockedElementsTest {
         grid.tick();
     }
 
-    private QueueState queue() {
+    private ReadOnlyQueue queue() {
         return grid.state.queues().get("q").get();
     }
 

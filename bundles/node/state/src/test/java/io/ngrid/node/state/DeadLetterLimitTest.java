@@ -13,7 +13,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
@@ -49,7 +49,7 @@ class DeadLetterLimitTest {
         assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
     }
 
-    private QueueState queue(String name) {
+    private ReadOnlyQueue queue(String name) {
         return Objects.requireNonNull(grid.state.queue(name));
     }
 

@@ -17,7 +17,7 @@ import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
@@ -211,7 +211,7 @@ class DelayedPublicationsTest {
         return queue(name).readyFrom(0, 9);
     }
 
-    private QueueState queue(String name) {
+    private ReadOnlyQueue queue(String name) {
         return grid.state.queues().get(name).get();
     }
 }

@@ -12,7 +12,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -205,7 +205,7 @@ class DeliveryOrderModelTest {
         elements.removeAll(due);
     }
 
-    private QueueState queue() {
+    private ReadOnlyQueue queue() {
         return Objects.requireNonNull(grid.state.queue("q"));
     }
 

@@ -18,7 +18,8 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.LastError;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class DiagnosisTest {
         assertThat(grid.bodies.matches(grid.state)).isTrue();
     }
 
-    private QueueState queue() {
+    private ReadOnlyQueue queue() {
         return Objects.requireNonNull(grid.state.queue("q"));
     }
 
@@ -184,7 +185,7 @@ class DiagnosisTest {
         schedule(1, HOUR);
         pass(1);
         fail("error", HOUR);
-        String error = queue().reasonsKey() + "/1";
+        String error = StoredReasons.key(queue()) + "/1";
         assertThat(grid.bodies.references()).contains(error);
         grid.run(removal);
         assertThat(grid.bodies.references()).doesNotContain(error);

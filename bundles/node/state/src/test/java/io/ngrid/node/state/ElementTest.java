@@ -22,7 +22,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.QueueInternals;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
@@ -339,7 +339,7 @@ class ElementTest {
                 .isEqualTo(DONE);
     }
 
-    private QueueState queue(String name) {
+    private ReadOnlyQueue queue(String name) {
         return grid.state.queues().get(name).get();
     }
 

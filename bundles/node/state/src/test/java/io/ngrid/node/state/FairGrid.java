@@ -10,7 +10,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Settings;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class FairGrid {
         this(QueueSettings.of("q", "bytes").with(settings));
     }
 
-    QueueState queue() {
+    ReadOnlyQueue queue() {
         return grid.state.queues().get("q").get();
     }
 

@@ -19,7 +19,8 @@ import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.node.state.queue.Turns;
 import io.ngrid.spi.settings.Settings;
@@ -182,12 +183,12 @@ class FairQueueModelTest {
                             .state
                             .queues()
                             .values()
-                            .map(QueueState::memoryBytes)
+                            .map(ReadOnlyQueue::memoryBytes)
                             .sum()
                             .longValue());
         }
 
-        private void checkKeys(QueueState queue) {
+        private void checkKeys(ReadOnlyQueue queue) {
             Map<Long, List<DeliveryRecord>> keys = new HashMap<>();
             queue.recordsFrom(0)
                     .forEachRemaining((RecordedElement element) -> keys.computeIfAbsent(
@@ -200,7 +201,7 @@ class FairQueueModelTest {
             }
         }
 
-        private void checkKey(QueueState queue, List<DeliveryRecord> records) {
+        private void checkKey(ReadOnlyQueue queue, List<DeliveryRecord> records) {
             long ready = count(records, Status.READY);
             long inFlight = count(records, Status.IN_FLIGHT);
             long blocked = count(records, Status.BLOCKED);
@@ -223,12 +224,12 @@ class FairQueueModelTest {
         }
 
         /** The rotation must know exactly the ready elements, or a queue would stall or deliver a held key. */
-        private void checkOrder(QueueState queue) {
+        private void checkOrder(ReadOnlyQueue queue) {
             long now = fair.grid.state.time();
             List<Long> allowed = queue.readyFrom(0, 10_000).stream()
                     .filter(sequence -> KeyDeliveries.notBeforeElement(queue, sequence) <= now)
                     .toList();
-            if (queue.firstExpired(now) == Long.MAX_VALUE) {
+            if (QueueTimes.firstExpired(queue, now) == Long.MAX_VALUE) {
                 assertThat(new Turns().next(queue, now)).isIn(allowed.isEmpty() ? List.of(Turns.NONE) : allowed);
             }
         }

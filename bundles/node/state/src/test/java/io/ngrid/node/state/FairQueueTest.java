@@ -20,6 +20,7 @@ import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.QueueTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -238,7 +239,7 @@ class FairQueueTest {
         FairGrid grid = new FairGrid(FAIR.withOption("key.rate", "1/1h"));
         grid.offer("aaa");
         assertThat(grid.consume(9)).isEqualTo("a");
-        assertThat(grid.queue().deadline()).isGreaterThan(KeyDeliveries.earliest(grid.queue()));
+        assertThat(QueueTimes.deadline(grid.queue())).isGreaterThan(KeyDeliveries.earliest(grid.queue()));
         assertThat(new Backlog(grid.queue(), grid.grid.now()).blocker()).isEqualTo(Backlog.NONE);
     }
 
@@ -261,7 +262,7 @@ class FairQueueTest {
         grid.run(new ElementAction.Delete("q", grid.queue().tail() - 1));
         grid.pass(3 * SECOND);
         assertThat(grid.queue().memoryBytes()).isEqualTo(empty);
-        assertThat(grid.queue().deadline()).isEqualTo(DeliveryRecord.NO_DEADLINE);
+        assertThat(QueueTimes.deadline(grid.queue())).isEqualTo(DeliveryRecord.NO_DEADLINE);
     }
 
     @Test

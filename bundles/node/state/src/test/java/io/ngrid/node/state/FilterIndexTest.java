@@ -11,7 +11,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -62,7 +62,7 @@ class FilterIndexTest {
 
     private void change(Random random) {
         String name = "s" + random.nextInt(40);
-        QueueState existing = grid.state.queue(name);
+        ReadOnlyQueue existing = grid.state.queue(name);
         if (existing != null && random.nextInt(4) == 0) {
             grid.run(new CatalogAction.DeleteQueue(name, "", true));
         } else {
@@ -112,7 +112,7 @@ class FilterIndexTest {
         UUID unmatched = selector(random).selectorDigest().orElseThrow();
         QueueAction.OfferWith offer = new QueueAction.OfferWith(
                 topic, Slice.of(Envelope.wrap(new byte[1], options)), null, 0, false, Set.of(unmatched));
-        List<QueueState> before = grid.state.subscriptionsOf(topic);
+        List<ReadOnlyQueue> before = grid.state.subscriptionsOf(topic);
         List<String> expected = before.stream()
                 .filter(queue -> {
                     HeaderFilter filter = queue.settings().deliveries().filter();
@@ -138,7 +138,7 @@ class FilterIndexTest {
         return expected.size();
     }
 
-    private static String name(QueueState queue) {
+    private static String name(ReadOnlyQueue queue) {
         return queue.settings().name();
     }
 

@@ -12,7 +12,8 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,7 +37,7 @@ class KeptExpiredTest {
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes").with(KEPT)));
     }
 
-    private QueueState queue(String name) {
+    private ReadOnlyQueue queue(String name) {
         return Objects.requireNonNull(grid.state.queue(name));
     }
 
@@ -127,7 +128,7 @@ class KeptExpiredTest {
         pass(20);
         grid.run(offer("q", "new"));
 
-        assertThat(queue("q").countOfferedBy(grid.now() - 10 * SECOND)).isEqualTo(4);
+        assertThat(QueueTimes.countOfferedBy(queue("q"), grid.now() - 10 * SECOND)).isEqualTo(4);
 
         grid.run(new CatalogAction.DefineQueue(QueueSettings.of("q", "bytes").with(KEPT), true));
         pass(1);

@@ -28,7 +28,7 @@ import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.checkpoint.StateSummary;
 import io.ngrid.node.state.queue.OldestHolder;
 import io.ngrid.node.state.queue.QueueInternals;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -283,7 +283,7 @@ class KeyedOffersTest {
         grid.tick();
     }
 
-    private QueueState queue() {
+    private ReadOnlyQueue queue() {
         return grid.state.queues().get("q").get();
     }
 

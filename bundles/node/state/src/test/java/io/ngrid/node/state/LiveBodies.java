@@ -1,7 +1,8 @@
 package io.ngrid.node.state;
 
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.node.state.session.SessionState;
 import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.storage.Bodies;
@@ -86,7 +87,7 @@ final class LiveBodies implements Bodies {
     /** The bodies that a state references from queues, dead-letter queues and stored results. */
     static TreeSet<String> referencesOf(GridState state) {
         TreeSet<String> references = new TreeSet<>();
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             queue.forEachRange((first, last) -> {
                 for (long sequence = first; sequence <= last; sequence++) {
                     if (!references.add(queue.created() + "/" + sequence)) {
@@ -96,7 +97,7 @@ final class LiveBodies implements Bodies {
             });
             queue.recordsFrom(0).forEachRemaining(element -> {
                 long number = element.record().reasonNumber();
-                if (number != 0 && !references.add(queue.reasonsKey() + "/" + number)) {
+                if (number != 0 && !references.add(StoredReasons.key(queue) + "/" + number)) {
                     throw new AssertionError("two dead letters have reason " + number);
                 }
             });

@@ -26,6 +26,7 @@ import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
@@ -33,9 +34,13 @@ import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueInternals;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.node.state.session.Marks;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.runtime.EntryLeases;
@@ -109,7 +114,9 @@ final class PreservedState {
             "QueueState.created",
             "QueueState.head",
             "QueueState.tail",
-            "DeliveryState.expiredBelow",
+            "DeliveryState.scan",
+            "DeliveryState.controls",
+            "ExpiryScan.expiredBelow",
             "MapState.created",
             "MapState.history",
             "Producer.index",
@@ -183,7 +190,7 @@ final class PreservedState {
                     "sub",
                     "sub"),
             new Row(
-                    "DeliveryState.ownerDeadline",
+                    "Controls.ownerDeadline",
                     s -> s.queues()
                             .get(TEMPORARY)
                             .map(queue -> (Object) left(s, queue.ownerDeadline()))
@@ -202,7 +209,7 @@ final class PreservedState {
             same("QueueState.provenance", s -> subscription(s).provenance(), CREATOR),
             new Row("GridState.tombstones", s -> s.tombstones().barred().contains("barred"), true, false),
             same("QueueState.settings", s -> s.queue(TOPIC).settings(), TOPIC_SETTINGS),
-            same("DeliveryState.dedup", s -> left(s, s.queue(TOPIC).dedupDeadline()), 16),
+            same("DeliveryState.dedup", s -> left(s, Deduplication.deadline(s.queue(TOPIC))), 16),
             same(
                     "DeliveryRecord.options",
                     s -> subscription(s).inDeliveryOrder(0, 2).stream()
@@ -265,8 +272,8 @@ final class PreservedState {
             same("DeliverySettings.elementTtl", s -> hours(queue(s).ttlNanos()), 100),
             same("DeliverySettings.capacityBytes", s -> queue(s).hasRoom(1, 4_999), false),
             same("DeliverySettings.strict", s -> queue(s).paused(false).isBlocked(), true),
-            same("DeliveryState.paused", s -> queue(s).isPaused(), true),
-            same("DeliveryState.paused", s -> letters(s).isPaused(), false),
+            same("Controls.paused", s -> queue(s).isPaused(), true),
+            same("Controls.paused", s -> letters(s).isPaused(), false),
             same("DeliverySettings.deadLetters", s -> letters(s).size(), 1),
             same("QueueState.deadLetters", s -> queue(s).deadLetters(), "failed"),
             same("QueueState.origin", s -> letters(s).origin(), "q"),
@@ -281,8 +288,8 @@ final class PreservedState {
                     s -> Iterator.ofAll(queue(s).recordsFrom(0)).size(),
                     5),
             same("DeliveryState.sizes", s -> QueueInternals.bytes(queue(s)), 47),
-            same("DeliveryState.offerTimes", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),
-            same("DeliveryState.offerTimes", s -> left(s, queue(s).expiry(sequence(s, "young"))), 96),
+            same("ExpiryScan.offerTimes", s -> left(s, QueueTimes.expiry(queue(s), sequence(s, "old"))), 90),
+            same("ExpiryScan.offerTimes", s -> left(s, QueueTimes.expiry(queue(s), sequence(s, "young"))), 96),
             same("Status.READY", s -> element(s, "retried").status(), Status.READY),
             same("Status.DELAYED", s -> element(s, "delayed").status(), Status.DELAYED),
             same("Status.RETURNED", s -> element(s, "retrying").status(), Status.RETURNED),
@@ -303,7 +310,7 @@ final class PreservedState {
                     true),
             same(
                     "LastError.reasonNumber",
-                    s -> queue(s).hasReason(element(s, "retrying").reasonNumber()),
+                    s -> StoredReasons.contains(queue(s), element(s, "retrying").reasonNumber()),
                     true),
             // An export has the text of the error instead.
             new Row(
@@ -321,7 +328,7 @@ final class PreservedState {
             same("DeadLetter.reason", s -> element(s, "dead").deadLetter().reason(), ""),
             same(
                     "DeadLetter.reasonNumber",
-                    s -> letters(s).hasReason(element(s, "dead").reasonNumber()),
+                    s -> StoredReasons.contains(letters(s), element(s, "dead").reasonNumber()),
                     true),
             same("DeadLetter.time", s -> left(s, element(s, "dead").deadLetter().time()), -10),
             same("DeadLetter.attempts", s -> element(s, "dead").deadLetter().attempts(), 1),
@@ -386,27 +393,27 @@ final class PreservedState {
                     "DeliverySettings.options",
                     s -> keyed(s).settings().deliveries().options(),
                     "{dead.letters.max=5, delivery.rate=1/30h, in.flight.max=9, key.rate=1/25h, order=fair, redelivery.delay.first=1500ms}"),
-            new Row("DeliveryState.grants", s -> left(s, DeliveryLimits.nextGrant(keyed(s), s.time())), 17, 0),
+            new Row("Controls.grants", s -> left(s, DeliveryLimits.nextGrant(keyed(s), s.time())), 17, 0),
             new Row(
                     "DeliveryState.fairness",
                     s -> left(s, Math.max(s.time(), KeyDeliveries.notBefore(keyed(s), hash("a")))),
                     12,
                     0),
-            same("DeliveryState.dedup", s -> left(s, keyed(s).dedupDeadline()), 10),
-            same("DedupKeys.byAge", s -> keyed(s).dedupKeyCount(), 2),
+            same("DeliveryState.dedup", s -> left(s, Deduplication.deadline(keyed(s))), 10),
+            same("DedupKeys.byAge", s -> Deduplication.keyCount(keyed(s)), 2),
             same("DedupKeys.byAge", s -> List.copyOf(keyTimes(s).keySet()), List.of(OLD_KEY, YOUNG_KEY)),
             new Row("DedupKeys.shift", s -> hours(QueueInternals.dedupShift(keyed(s))), 3, 0),
-            same("Entry.key", s -> keyed(s).hasDedupKey(YOUNG_KEY), true),
+            same("Entry.key", s -> Deduplication.remembers(keyed(s), YOUNG_KEY), true),
             same("Entry.time", s -> left(s, keyTimes(s).get(OLD_KEY)), -10),
             same("Entry.time", s -> left(s, keyTimes(s).get(YOUNG_KEY)), -4),
-            new Row("Entry.sequence", s -> keyed(s).dedupSequence(YOUNG_KEY), 7, 0),
+            new Row("Entry.sequence", s -> Deduplication.sequenceOf(keyed(s), YOUNG_KEY), 7, 0),
             same(
                     "DeliveryState.ordering",
                     s -> keyed(s).readyFrom(0, 10).stream()
                             .map(sequence -> sequence - skipped(keyed(s)))
                             .toList(),
                     "[2, 7]"),
-            same("OrderingKeys.size", s -> keyed(s).orderedCount(), 5),
+            same("OrderingKeys.size", s -> KeyOrder.orderedCount(keyed(s)), 5),
             same(
                     "OrderingKeys.keys",
                     s -> QueueInternals.blocked(keyed(s), hash("a")).size(),
@@ -537,7 +544,7 @@ final class PreservedState {
         grid.run(TestGrid.offer(TOPIC, "temporary"));
     }
 
-    static QueueState subscription(GridState state) {
+    static ReadOnlyQueue subscription(GridState state) {
         return state.queues().get("sub").get();
     }
 
@@ -578,7 +585,7 @@ final class PreservedState {
                 "dropped");
     }
 
-    static QueueState keyed(GridState state) {
+    static ReadOnlyQueue keyed(GridState state) {
         return state.queues().get("keyed").get();
     }
 
@@ -589,7 +596,7 @@ final class PreservedState {
     /** The start of each deduplication key's window, oldest first. */
     private static Map<UUID, Long> keyTimes(GridState state) {
         Map<UUID, Long> times = new LinkedHashMap<>();
-        keyed(state).forEachDedupKey(times::put);
+        Deduplication.forEachKey(keyed(state), times::put);
         return times;
     }
 
@@ -601,11 +608,11 @@ final class PreservedState {
         return new Row(covers, probe, value, value);
     }
 
-    static QueueState queue(GridState state) {
+    static ReadOnlyQueue queue(GridState state) {
         return state.queues().get("q").get();
     }
 
-    private static QueueState letters(GridState state) {
+    private static ReadOnlyQueue letters(GridState state) {
         return state.queues().get("failed").get();
     }
 
@@ -618,7 +625,7 @@ final class PreservedState {
     }
 
     /** The sequences that an online restore has skipped before the elements of a queue [M11]. */
-    static long skipped(QueueState queue) {
+    static long skipped(ReadOnlyQueue queue) {
         return jumped(queue.lowestSequence()).equals(JUMPED) ? queue.tail() - 1 - queue.offered() : 0;
     }
 

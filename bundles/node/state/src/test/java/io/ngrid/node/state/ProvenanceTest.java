@@ -10,7 +10,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
 import java.io.ByteArrayInputStream;
@@ -113,7 +113,7 @@ class ProvenanceTest {
         return grid.run(new CatalogAction.DeleteSubscription("t.s", queue().created()));
     }
 
-    private QueueState queue() {
+    private ReadOnlyQueue queue() {
         return Objects.requireNonNull(grid.state.queue("t.s"));
     }
 

@@ -19,7 +19,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedElement;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -70,7 +70,7 @@ class QueueBudgetTest {
 
     private final TestGrid grid = TestGrid.withSession();
     private final MemoryLimits limits = new MemoryLimits(Long.MAX_VALUE, new QueueBudget(MIB, "node-2"));
-    private final List<QueueState> emptied = new ArrayList<>();
+    private final List<ReadOnlyQueue> emptied = new ArrayList<>();
     private DryRun run = new DryRun(GridState.EMPTY);
 
     @BeforeEach

@@ -14,7 +14,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EntryKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,7 @@ class QueueTest {
         assertThat(grid.run(new QueueAction.Clear("q"))).isEqualTo(new Result.Done());
         grid.run(offer("q", "c")); // LiveBodies fails if a sequence is reused
         assertThat(grid.elements(grid.run(poll("q")))).containsExactly("c");
-        QueueState queue = grid.state.queues().get("q").get();
+        ReadOnlyQueue queue = grid.state.queues().get("q").get();
         assertThat(queue.offered()).isEqualTo(3);
         assertThat(queue.polled()).isEqualTo(1);
     }

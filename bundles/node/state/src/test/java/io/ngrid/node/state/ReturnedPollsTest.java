@@ -15,7 +15,7 @@ import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +66,7 @@ class ReturnedPollsTest {
         }
     }
 
-    private static List<String> describe(QueueState queue, int count) {
+    private static List<String> describe(ReadOnlyQueue queue, int count) {
         return LongStream.rangeClosed(1, count)
                 .mapToObj(sequence -> queue.contains(sequence) + " " + queue.isReady(sequence) + " "
                         + queue.sizeOf(sequence) + " " + queue.record(sequence))

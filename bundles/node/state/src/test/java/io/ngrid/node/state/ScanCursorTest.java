@@ -12,7 +12,7 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ class ScanCursorTest {
                 QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withStrict(strict)), false));
     }
 
-    private QueueState queue(String name) {
+    private ReadOnlyQueue queue(String name) {
         return Objects.requireNonNull(grid.state.queue(name));
     }
 

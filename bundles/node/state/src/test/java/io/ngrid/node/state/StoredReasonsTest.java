@@ -14,7 +14,8 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.ReplayLevels;
 import java.io.IOException;
 import java.util.List;
@@ -44,14 +45,14 @@ class StoredReasonsTest {
         grid.run(new DeliveryAction.Reject(receive("q"), reason));
     }
 
-    private QueueState letters() {
+    private ReadOnlyQueue letters() {
         return grid.state.queues().get("q.dlq").get();
     }
 
     private List<String> storedReasons() {
         return grid.bodies.references().stream()
                 .map(reference -> reference.split("/", 2))
-                .filter(parts -> Long.parseLong(parts[0]) != QueueState.createdOf(Long.parseLong(parts[0])))
+                .filter(parts -> Long.parseLong(parts[0]) != StoredReasons.createdOf(Long.parseLong(parts[0])))
                 .map(parts -> TestGrid.text(grid.bodies.read(Long.parseLong(parts[0]), Long.parseLong(parts[1]))))
                 .toList();
     }
@@ -127,7 +128,7 @@ class StoredReasonsTest {
 
         grid.state = StateCodecTest.read(StateCodecTest.write(grid.state));
         reject("second");
-        assertThat(grid.bodies.references()).contains(letters().reasonsKey() + "/2");
+        assertThat(grid.bodies.references()).contains(StoredReasons.key(letters()) + "/2");
         assertShown("second");
     }
 

@@ -21,7 +21,8 @@ import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.io.ByteArrayInputStream;
@@ -104,7 +105,7 @@ class TopicsTest {
         old.run(TestGrid.offer(TOPIC, "a"));
 
         assertThat(old.state.queue(TOPIC))
-                .extracting(QueueState::offered, QueueState::unrouted)
+                .extracting(ReadOnlyQueue::offered, ReadOnlyQueue::unrouted)
                 .containsExactly(1L, 0L);
     }
 
@@ -346,7 +347,7 @@ class TopicsTest {
                 List.of(
                         new SavedElement(own, 0, 0, false, 5 * SECOND, null, null),
                         new SavedElement(new byte[1], 0, 0, false, 10 * SECOND, null, null))));
-        assertThat(queue("q").expiry(1)).isEqualTo(queue("q").expiry(2));
+        assertThat(QueueTimes.expiry(queue("q"), 1)).isEqualTo(QueueTimes.expiry(queue("q"), 2));
     }
 
     private static QueueSettings subscription(String name) {
@@ -374,7 +375,7 @@ class TopicsTest {
         grid.tick();
     }
 
-    private QueueState queue(String name) {
+    private ReadOnlyQueue queue(String name) {
         return Objects.requireNonNull(grid.state.queue(name));
     }
 

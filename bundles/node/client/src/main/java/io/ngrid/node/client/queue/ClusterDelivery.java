@@ -21,7 +21,7 @@ import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryLimits;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.LimitedPrefetch;
 import io.ngrid.runtime.RetryDelays;
 import io.ngrid.runtime.StackTraceText;
@@ -223,7 +223,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public LimitedPrefetch.Limit queueLimit() {
-        QueueState queue = replica();
+        ReadOnlyQueue queue = replica();
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return LimitedPrefetch.Limit.NONE;
         } else if (DeliveryLimits.rate(queue) == null && !queue.isFair()) {
@@ -238,19 +238,19 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public boolean hasConcurrentKey() {
-        QueueState queue = replica();
+        ReadOnlyQueue queue = replica();
         return queue != null && queue.hasConcurrentKeys();
     }
 
     /** The queue as this node has applied it. */
-    private @Nullable QueueState replica() {
+    private @Nullable ReadOnlyQueue replica() {
         GridState state = client.state();
         return state == null ? null : state.queue(id.queue());
     }
 
     @Override
     public boolean allowsEarlyReceive() {
-        QueueState queue = replica();
+        ReadOnlyQueue queue = replica();
         return queue != null
                 && !DeliveryLimits.applyTo(queue)
                 && !queue.usesPriorities()
@@ -260,7 +260,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public boolean isLastAttempt() {
-        QueueState queue = replica();
+        ReadOnlyQueue queue = replica();
         return queue != null && queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries();
     }
 
@@ -272,7 +272,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public boolean isDeliveredAlone() {
-        QueueState queue = replica();
+        ReadOnlyQueue queue = replica();
         return queue != null && queue.deliversAloneAfter(attempt - 1);
     }
 
@@ -285,7 +285,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
         if (ExpectedElements.needsAck(state, id.queue(), id.receipt())) {
             return ExpectedElements.followsAck(state, id);
         }
-        QueueState queue = state.queue(id.queue());
+        ReadOnlyQueue queue = state.queue(id.queue());
         long ready = queue == null ? 0 : DeliveryLimits.receivable(queue, state.time(), 2);
         // Until this node has applied the receive, it counts this element as ready.
         return ready > 1

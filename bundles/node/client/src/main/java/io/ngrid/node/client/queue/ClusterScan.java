@@ -12,7 +12,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ScanCursor;
 import io.ngrid.node.state.queue.DeliveryLimits;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.callback.LoopThread;
 import io.ngrid.spi.callback.TaskTimer;
 import java.time.Duration;
@@ -99,7 +99,7 @@ class ClusterScan<E> implements QueueScan<E> {
         // Only on the thread of the watch.
         private boolean hasRead;
         private boolean busy;
-        private @Nullable QueueState examined;
+        private @Nullable ReadOnlyQueue examined;
 
         /** Set while a rate or a hold delays the candidates, which no change of the queue ends [Q56]. */
         private volatile TaskTimer.@Nullable Task grantTimer;
@@ -153,7 +153,7 @@ class ClusterScan<E> implements QueueScan<E> {
 
         /** Starts a read, completes the call, or leaves it waiting for the next state. */
         private void examine(GridState state, boolean isDue) {
-            QueueState current = state.queue(queue);
+            ReadOnlyQueue current = state.queue(queue);
             List<Long> candidates = current == null ? List.of() : newCandidates(state, current);
             boolean wasDeleted = current == null && examined != null;
             boolean needsFirstRead = !hasRead && (isDue || current == null); // that read creates the queue
@@ -166,7 +166,7 @@ class ClusterScan<E> implements QueueScan<E> {
         }
 
         @SuppressWarnings("ReferenceEquality") // comparing the contents would cost more than a needless search
-        private List<Long> newCandidates(GridState state, QueueState current) {
+        private List<Long> newCandidates(GridState state, ReadOnlyQueue current) {
             // On a test node, log time can advance without the timer.
             isGrantDue |=
                     grantTimer != null && DeliveryLimits.nextDelivery(current, lastRead, state.time()) <= state.time();

@@ -5,7 +5,7 @@ import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.FailureReason;
 import io.ngrid.runtime.Passwords;
 import io.ngrid.runtime.StackTraceText;
@@ -28,7 +28,7 @@ final class FailureReports {
     private static DeliveryAction.Failing traced(
             GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace) {
         GridState state = client.state();
-        QueueState queue = state == null ? null : state.queue(failure.delivery().queue());
+        ReadOnlyQueue queue = state == null ? null : state.queue(failure.delivery().queue());
         if (trace == null || queue == null || queue.deadLetters() == null) {
             return failure;
         }

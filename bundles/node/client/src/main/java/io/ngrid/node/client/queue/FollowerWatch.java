@@ -7,7 +7,7 @@ import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.callback.TaskTimer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ public final class FollowerWatch implements StateWatch.Watcher {
     private final long timeoutNanos;
 
     // Only on the thread of the watch.
-    private @Nullable QueueState examined;
+    private @Nullable ReadOnlyQueue examined;
 
     /** The index that the replica must reach before the result may be false. */
     private long readIndex = Long.MAX_VALUE;
@@ -80,7 +80,7 @@ public final class FollowerWatch implements StateWatch.Watcher {
         if (state == null) {
             return;
         }
-        QueueState current = state.queue(queue);
+        ReadOnlyQueue current = state.queue(queue);
         if (current == null || current != examined) {
             examine(state, current);
         }
@@ -90,7 +90,7 @@ public final class FollowerWatch implements StateWatch.Watcher {
         examined = current;
     }
 
-    private void examine(GridState state, @Nullable QueueState current) {
+    private void examine(GridState state, @Nullable ReadOnlyQueue current) {
         DeliveryStanding.Followers followers = DeliveryStanding.followers(state, queue, held);
         if (followers.isDue()) {
             result.complete(true);

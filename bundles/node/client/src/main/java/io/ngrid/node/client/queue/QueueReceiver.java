@@ -21,7 +21,7 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.CodecUnavailableException;
 import io.ngrid.runtime.FailureReason;
 import io.ngrid.runtime.ForwardingDelivery;
@@ -209,7 +209,7 @@ final class QueueReceiver<E> {
             samples.add(new Query.Browse(queue, ready - NEWEST_SAMPLE, NEWEST_SAMPLE));
         }
         GridState state = client.state();
-        QueueState local = state == null ? null : state.queue(queue);
+        ReadOnlyQueue local = state == null ? null : state.queue(queue);
         long newest = local == null ? 0 : Math.max(0, local.tail() - NEWEST_SAMPLE);
         if (local != null && local.usesPriorities()) { // the newest are then not the last in delivery order
             samples.add(new Query.BrowseFrom(queue, newest, NEWEST_SAMPLE));

@@ -12,7 +12,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.RecordedElement;
 import io.ngrid.spi.view.ElementStore;
 import java.util.ArrayList;
@@ -55,14 +55,14 @@ public final class ReplicaElements implements ElementStore {
         this.timeoutNanos = timeoutNanos;
         catchUp.run();
         GridState state = replica.read((states, bodies) -> states.get());
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         if (queue == null) {
             throw new NotExecutedException("not executed: queue " + name + " has been deleted");
         }
         source = Objects.requireNonNullElse(queue.origin(), name);
         created = queue.created();
         end = Objects.requireNonNull(state.queue(source)).tail();
-        QueueState letters = state.deadLettersOf(queue);
+        ReadOnlyQueue letters = state.deadLettersOf(queue);
         Held held = queue.held();
         counts = Map.of(
                 ElementState.READY,
@@ -115,8 +115,8 @@ public final class ReplicaElements implements ElementStore {
         }
     }
 
-    private QueueState queue(GridState state) {
-        QueueState queue = state.queue(name);
+    private ReadOnlyQueue queue(GridState state) {
+        ReadOnlyQueue queue = state.queue(name);
         if (queue == null || queue.created() != created) {
             throw new NotExecutedException("queue " + name + " was deleted after the search began");
         }
@@ -181,7 +181,7 @@ public final class ReplicaElements implements ElementStore {
     /** Selects a queue's elements and dead letters in one pass, so that an element that changes its state is examined exactly once. */
     private record InStates(Set<ElementState> states, long end) implements ReplicaPage.Selector {
         @Override
-        public long candidate(QueueState queue, QueueState letters, long from) {
+        public long candidate(ReadOnlyQueue queue, ReadOnlyQueue letters, long from) {
             long next = END;
             if (states.contains(ElementState.READY)) {
                 next = queue.elementFrom(from);
@@ -201,7 +201,7 @@ public final class ReplicaElements implements ElementStore {
         }
 
         @Override
-        public boolean accepts(QueueState queue, QueueState holder, @Nullable DeliveryRecord record) {
+        public boolean accepts(ReadOnlyQueue queue, ReadOnlyQueue holder, @Nullable DeliveryRecord record) {
             if (holder.origin() != null && (states.contains(ElementState.DEAD) || queue.origin() == null)) {
                 return states.contains(ElementState.DEAD);
             }
@@ -216,14 +216,14 @@ public final class ReplicaElements implements ElementStore {
 
     private record Listed(List<Long> sequences) implements ReplicaPage.Selector {
         @Override
-        public long candidate(QueueState queue, QueueState letters, long from) {
+        public long candidate(ReadOnlyQueue queue, ReadOnlyQueue letters, long from) {
             int found = Collections.binarySearch(sequences, from);
             int position = found < 0 ? -found - 1 : found;
             return position < sequences.size() ? sequences.get(position) : END;
         }
 
         @Override
-        public boolean accepts(QueueState queue, QueueState holder, @Nullable DeliveryRecord record) {
+        public boolean accepts(ReadOnlyQueue queue, ReadOnlyQueue holder, @Nullable DeliveryRecord record) {
             return true;
         }
     }

@@ -4,7 +4,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.KeyRanking;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.admin.KeyBacklogs;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.StorageException;
@@ -23,7 +23,7 @@ public final class ReplicaKeys {
 
     /** Ranks on the calling thread, so that the replica's reader remains free for searches. Omits a key that is gone before its text is read. */
     public static KeyBacklogs list(GridState state, String name, int max, ReplicaReader replica) {
-        QueueState queue = state.queue(name);
+        ReadOnlyQueue queue = state.queue(name);
         if (queue == null) {
             throw new NotExecutedException("not executed: queue " + name + " has been deleted");
         }
@@ -46,7 +46,7 @@ public final class ReplicaKeys {
     private static @Nullable String text(Supplier<GridState> states, Bodies bodies, String name, long key) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             GridState state = states.get();
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             KeyRanking keys = queue == null ? null : new KeyRanking(queue, state.time());
             if (queue == null || keys == null || !keys.contains(key)) {
                 return null;
@@ -61,7 +61,7 @@ public final class ReplicaKeys {
         return "";
     }
 
-    private static String read(Bodies bodies, QueueState queue, long sequence) {
+    private static String read(Bodies bodies, ReadOnlyQueue queue, long sequence) {
         try {
             return Objects.requireNonNullElse(
                     Envelope.of(bodies.read(queue.created(), sequence)).orderingKey(), "");

@@ -7,7 +7,7 @@ import io.ngrid.node.state.ElementStamps;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.PendingReasons;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.BodyFilter;
 import io.ngrid.spi.storage.StorageException;
@@ -36,10 +36,10 @@ final class ReplicaPage {
     /** Chooses the elements of a page. */
     interface Selector {
         /** The lowest sequence to examine from the given one on, or {@link ElementStore#END}. */
-        long candidate(QueueState queue, QueueState letters, long from);
+        long candidate(ReadOnlyQueue queue, ReadOnlyQueue letters, long from);
 
         /** Whether to read a candidate that exists in a queue or its dead-letter queue. */
-        boolean accepts(QueueState queue, QueueState holder, @Nullable DeliveryRecord record);
+        boolean accepts(ReadOnlyQueue queue, ReadOnlyQueue holder, @Nullable DeliveryRecord record);
     }
 
     final List<ElementStore.Entry> entries = new ArrayList<>();
@@ -65,7 +65,7 @@ final class ReplicaPage {
     static ReplicaPage read(
             Supplier<GridState> states,
             Bodies store,
-            Function<GridState, QueueState> queue,
+            Function<GridState, ReadOnlyQueue> queue,
             Selector selector,
             long from) {
         ReplicaPage page = new ReplicaPage(store, from);
@@ -89,12 +89,12 @@ final class ReplicaPage {
         return entries.size() == ElementStore.MAX_PAGE || bytes >= MAX_BYTES || examined >= MAX_EXAMINED;
     }
 
-    private void fill(GridState state, QueueState queue, Selector selector) {
-        QueueState letters = state.deadLettersOf(queue);
+    private void fill(GridState state, ReadOnlyQueue queue, Selector selector) {
+        ReadOnlyQueue letters = state.deadLettersOf(queue);
         next = selector.candidate(queue, letters, next);
         while (next != ElementStore.END && !isFull()) {
             examined++;
-            QueueState holder = queue.contains(next) ? queue : letters;
+            ReadOnlyQueue holder = queue.contains(next) ? queue : letters;
             DeliveryRecord record = holder.record(next);
             if ((record == null ? holder.contains(next) : !record.isDamaged())
                     && selector.accepts(queue, holder, record)) {
@@ -104,7 +104,7 @@ final class ReplicaPage {
         }
     }
 
-    private void add(GridState state, QueueState queue, @Nullable DeliveryRecord record) {
+    private void add(GridState state, ReadOnlyQueue queue, @Nullable DeliveryRecord record) {
         Query query = new Query.Listing(queue.settings().name(), null, next, 1);
         // This lane limits the speed of a search, so an element without a stored reason is looked up by the thread that
         // examines it.

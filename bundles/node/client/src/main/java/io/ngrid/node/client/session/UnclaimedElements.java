@@ -8,7 +8,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class UnclaimedElements {
     /** Starts the writes and logs their outcome. */
     static void store(GridClient client, QueueAction.Poll poll, GridClient.WriteResult response) {
         GridState state = client.state();
-        QueueState polled = state == null ? null : state.queue(poll.queue());
+        ReadOnlyQueue polled = state == null ? null : state.queue(poll.queue());
         if (polled != null
                 && polled.created()
                         > Failures.expect(Result.Polled.class, response).queue()) {

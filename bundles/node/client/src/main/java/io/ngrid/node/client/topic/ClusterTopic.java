@@ -16,7 +16,7 @@ import io.ngrid.api.TopicSettings;
 import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.settings.Topics;
 import java.util.List;
 import java.util.Objects;
@@ -116,7 +116,7 @@ public final class ClusterTopic<E> implements DistributedTopic<E> {
                     .toList();
         }
         return state.subscriptionsOf(Names.ofTopic(name)).stream()
-                .map(QueueState::settings)
+                .map(ReadOnlyQueue::settings)
                 .toList();
     }
 

@@ -4,7 +4,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.node.client.LossCallback;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +72,7 @@ final class OwnedQueue<E> implements TemporaryQueue<E> {
 
     /** Compares this object with a state that the node has applied. Only on the owner's timer. */
     void check(GridState state) {
-        QueueState found = state.queue(name());
+        ReadOnlyQueue found = state.queue(name());
         if (found == null) {
             askLeader();
         } else if (found.discarded() > missed) {

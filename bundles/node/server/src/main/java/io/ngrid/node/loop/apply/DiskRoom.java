@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.apply;
 
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import java.util.Iterator;
 import java.util.Map;
 
@@ -18,12 +19,12 @@ public record DiskRoom(long availableBytes, long lowBytes, long stepBytes, Map<L
     public static final DiskRoom UNKNOWN = new DiskRoom(Long.MAX_VALUE / 2, 0, 0, Map.of(), 0);
 
     /** The size of a queue with its dead letters and their reasons. */
-    public long bytesOf(QueueState queue) {
-        return bodyBytesOf(queue) + queues.getOrDefault(queue.reasonsKey(), 0L);
+    public long bytesOf(ReadOnlyQueue queue) {
+        return bodyBytesOf(queue) + queues.getOrDefault(StoredReasons.key(queue), 0L);
     }
 
     /** A queue shares its creation index, and the files of its bodies, with its dead-letter queue. */
-    public long bodyBytesOf(QueueState queue) {
+    public long bodyBytesOf(ReadOnlyQueue queue) {
         return queues.getOrDefault(queue.created(), 0L);
     }
 

@@ -6,7 +6,7 @@ import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Backoff;
 import io.ngrid.spi.Member;
 import java.time.Duration;
@@ -58,8 +58,8 @@ final class BodyOmission {
 
     void applied(GridState before, GridState after, ChangedNames names) {
         for (String name : names.queues()) {
-            QueueState queue = after.queues().get(name).getOrNull();
-            QueueState former = before.queues().get(name).getOrNull();
+            ReadOnlyQueue queue = after.queues().get(name).getOrNull();
+            ReadOnlyQueue former = before.queues().get(name).getOrNull();
             if (queue == null) {
                 continue;
             }

@@ -10,7 +10,7 @@ import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GatewayClaims;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -65,7 +65,7 @@ final class DiskAdmission {
      * @param toEmpty receives the temporary subscriptions that must be emptied to make room [Q37]
      */
     @Nullable
-    String rejection(GridState state, Action action, WriteCost cost, boolean settled, Consumer<QueueState> toEmpty) {
+    String rejection(GridState state, Action action, WriteCost cost, boolean settled, Consumer<ReadOnlyQueue> toEmpty) {
         if (full == null && (settled || !room.exceedsShare(largestBytes, writtenBytes))) {
             return null;
         }
@@ -82,7 +82,7 @@ final class DiskAdmission {
         long bytes = action.bytes();
         String rejection = null;
         for (Footprint.Use use : footprint.uses()) {
-            QueueState queue = use.kind() == Kind.ELEMENT && !freesSpace ? state.queue(use.queue()) : null;
+            ReadOnlyQueue queue = use.kind() == Kind.ELEMENT && !freesSpace ? state.queue(use.queue()) : null;
             if (queue != null && exceedsShare(queue, footprint, use.count(), bytes)) {
                 if (!FanOut.isTemporarySubscription(queue)) {
                     rejection = rejection == null ? message(queue) : rejection;
@@ -102,14 +102,14 @@ final class DiskAdmission {
     }
 
     /** A stack trace must not take the room of other queues' elements. Its sender repeats the failure without it [Q32]. */
-    private @Nullable String traceRejection(@Nullable QueueState queue) {
+    private @Nullable String traceRejection(@Nullable ReadOnlyQueue queue) {
         return full == null && queue != null && room.exceedsShare(room.bytesOf(queue), writtenBytes)
                 ? message(queue)
                 : full;
     }
 
     /** Many temporary subscriptions can fill the disk although each is within the minimum share, so a full disk lowers it. */
-    private boolean exceedsShare(QueueState queue, Footprint footprint, long count, long bytes) {
+    private boolean exceedsShare(ReadOnlyQueue queue, Footprint footprint, long count, long bytes) {
         return full != null
                 ? room.bytesOf(queue) > room.minimumShare() / 16
                 : room.exceedsShare(room.bytesOf(queue), writtenBytes)
@@ -117,7 +117,7 @@ final class DiskAdmission {
     }
 
     /** Whether the queue drops about as much as it is offered. A capacity in elements alone does not bound its size. */
-    private boolean displaces(QueueState queue, long count, long bytes) {
+    private boolean displaces(ReadOnlyQueue queue, long count, long bytes) {
         return queue.dropsFor(bytes)
                 && (queue.settings().deliveries().capacityBytes() != null
                         || bytes / count <= 2 * room.bodyBytesOf(queue) / Math.max(1, queue.totalSize()));
@@ -135,18 +135,18 @@ final class DiskAdmission {
     /** If an earlier leader delivered the element, or many others followed it, the average of its queue is used. */
     private long size(GridState state, DeliveryRef ack) {
         int known = sizes.get(ack.created(), ack.sequence());
-        QueueState queue = state.queue(ack.queue());
+        ReadOnlyQueue queue = state.queue(ack.queue());
         if (known != DeliveredSizes.UNKNOWN || queue == null) {
             return Math.max(0, known);
         }
         String origin = queue.origin();
-        QueueState source = origin == null ? null : state.queue(origin);
+        ReadOnlyQueue source = origin == null ? null : state.queue(origin);
         long elements =
                 queue.totalSize() + (source == null ? state.counts(queue).dead() : source.totalSize());
         return Math.max(0, room.bodyBytesOf(queue) / Math.max(1, elements) - ITEM_BYTES);
     }
 
-    private String message(QueueState queue) {
+    private String message(ReadOnlyQueue queue) {
         return "storage full for " + FanOut.subject(queue) + ": with its dead letters it takes "
                 + (room.bytesOf(queue) >> 20) + " MiB on the leader's disk, and the last "
                 + (room.headroom(room.bytesOf(queue)) >> 20) + " MiB are kept for other queues."

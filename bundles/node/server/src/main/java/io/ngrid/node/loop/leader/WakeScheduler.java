@@ -10,7 +10,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.RoomDemand;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.settings.DeliveryRate;
 import java.util.ArrayDeque;
@@ -114,7 +114,7 @@ final class WakeScheduler {
             changeNanos = nowNanos;
         }
 
-        boolean hasExpired(QueueState queue, long nowNanos) {
+        boolean hasExpired(ReadOnlyQueue queue, long nowNanos) {
             changeNanos = queue.totalSize() == size ? changeNanos : nowNanos;
             size = queue.totalSize();
             return nowNanos - changeNanos >= GATHERING_NANOS || nowNanos - startNanos >= MAX_GATHERING_NANOS;
@@ -136,7 +136,7 @@ final class WakeScheduler {
         /** The woken offers that have not fitted since the queue last changed. Each counts twice, except a step, which gets two turns. */
         private int failures;
 
-        private @Nullable QueueState examined;
+        private @Nullable ReadOnlyQueue examined;
 
         WaitList(Key key) {
             this.key = key;
@@ -151,7 +151,7 @@ final class WakeScheduler {
                 tooLarge = null;
             }
             RoomDemand last = tooLarge;
-            QueueState queue = last == null ? null : state.queue(key.queue());
+            ReadOnlyQueue queue = last == null ? null : state.queue(key.queue());
             failures = queue == examined || examined == null ? failures : 0;
             examined = queue;
             if (last == null || state.hasRoom(key.queue(), last.count(), last.bytes())) {
@@ -163,7 +163,7 @@ final class WakeScheduler {
 
         /** One receive blocks a strict queue. If several nodes were woken, the one nearest to the leader would always get the element. */
         private boolean isExclusive(GridState state) {
-            QueueState queue = key.room ? null : state.queue(key.queue());
+            ReadOnlyQueue queue = key.room ? null : state.queue(key.queue());
             return queue != null && queue.isStrict() && queue.totals().receipts() > 0;
         }
 
@@ -403,7 +403,7 @@ final class WakeScheduler {
      * next is sent on time even if a commit takes longer than the interval.
      */
     private long withinLimits(WaitList list, GridState state, long wakes) {
-        QueueState queue = list.key.room ? null : state.queue(list.key.queue());
+        ReadOnlyQueue queue = list.key.room ? null : state.queue(list.key.queue());
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return wakes;
         }
@@ -427,7 +427,7 @@ final class WakeScheduler {
     }
 
     /** The number of wakes that the keys of a fair queue allow, up to the room for elements in flight [Q59]. */
-    private long withinKeyLimits(WaitList list, QueueState queue, long room, long now) {
+    private long withinKeyLimits(WaitList list, ReadOnlyQueue queue, long room, long now) {
         long waiters = list.waiters.values().stream()
                 .mapToLong(count -> Math.min(MAX_OUTSTANDING, count))
                 .sum();
@@ -449,10 +449,10 @@ final class WakeScheduler {
 
     /** Wakes the node of a step alone once the step fits. Returns false if the other waiters may be woken again. */
     private boolean gathers(WaitList list, Gathering step, GridState state, long nowNanos) {
-        QueueState queue = state.queue(list.key.queue());
+        ReadOnlyQueue queue = state.queue(list.key.queue());
         if (queue == null
                 || queue.settings().fullPolicy() != FullPolicy.REJECT
-                || !queue.cleared().hasRoom(step.demand.count(), step.demand.bytes())
+                || !queue.hasRoomWhenEmpty(step.demand.count(), step.demand.bytes())
                 || step.hasExpired(queue, nowNanos)
                 || (step.woken && list.outstanding.isEmpty())) {
             return false;

@@ -12,7 +12,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.WriteCost;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -39,7 +39,7 @@ final class WriteAdmission {
     private final Set<String> emptying = new HashSet<>();
 
     private final Deque<Proposal> unproposedDrops = new ArrayDeque<>();
-    private final Consumer<QueueState> toEmpty = this::empty;
+    private final Consumer<ReadOnlyQueue> toEmpty = this::empty;
 
     WriteAdmission(MemoryLimits memory, DiskAdmission disk) {
         this.memory = memory;
@@ -94,7 +94,7 @@ final class WriteAdmission {
         }
     }
 
-    private void empty(QueueState subscription) {
+    private void empty(ReadOnlyQueue subscription) {
         String name = subscription.settings().name();
         if (subscription.totalSize() > 0 && emptying.add(name)) {
             Proposal drop = Proposal.internal(NO_SESSION, CommandCodec.encode(new Command.DropElements(name)));

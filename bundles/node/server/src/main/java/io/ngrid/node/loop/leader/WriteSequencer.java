@@ -15,7 +15,7 @@ import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.DeliveryLimits;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -238,11 +238,11 @@ final class WriteSequencer {
 
     private boolean looksEmpty(Action action, GridState state) {
         String name = action.sourceQueue();
-        QueueState queue = name == null ? null : state.queue(name);
+        ReadOnlyQueue queue = name == null ? null : state.queue(name);
         return queue != null && yieldsNothing(action, queue);
     }
 
-    private boolean yieldsNothing(Action action, QueueState queue) {
+    private boolean yieldsNothing(Action action, ReadOnlyQueue queue) {
         if (queue.available() == 0) {
             return true;
         }
@@ -297,7 +297,7 @@ final class WriteSequencer {
         boolean inOrder = state.sessionOwner(poll.session()) != null
                 && SessionWrites.areSettled(state, poll.session(), session.readUpTo + 1, poll.sequence() - 1);
         Rejection noQuorum = admission.checkQuorum();
-        QueueState queue = state.queue(Objects.requireNonNull(poll.action().sourceQueue()));
+        ReadOnlyQueue queue = state.queue(Objects.requireNonNull(poll.action().sourceQueue()));
         if (inOrder && (queue == null || yieldsNothing(poll.action(), queue))) {
             session.readEmpty.add(poll.sequence());
             session.readUpTo = poll.sequence();

@@ -9,7 +9,8 @@ import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.ReferencedBodies;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.ReplayLevels;
@@ -272,7 +273,7 @@ public final class Repairer {
                 return;
             }
             // A reason only explains an element, so its loss must not make the element unreadable [Q32].
-            if (queue != QueueState.createdOf(queue)
+            if (queue != StoredReasons.createdOf(queue)
                     && !fetched.unavailable().isEmpty()
                     && host.isLeader()
                     && isFinal(fetched)) {
@@ -282,7 +283,7 @@ public final class Repairer {
                         host.state()
                                 .queues()
                                 .values()
-                                .find(each -> each.created() == QueueState.createdOf(queue))
+                                .find(each -> each.created() == StoredReasons.createdOf(queue))
                                 .map(each -> each.settings().name())
                                 .getOrElse("(deleted)"),
                         fetched.unavailable().size());
@@ -391,7 +392,7 @@ public final class Repairer {
         }
 
         private void finish() {
-            List<QueueState> queues = host.isLeader() ? setAside.queues() : List.of();
+            List<ReadOnlyQueue> queues = host.isLeader() ? setAside.queues() : List.of();
             onLane(lanes.checkpoint(), () -> SetAside.reinstatements(queues, store), commands -> {
                 commands.forEach(host::propose);
                 if (missingCount > completed.missingCount && host.isLeader()) {

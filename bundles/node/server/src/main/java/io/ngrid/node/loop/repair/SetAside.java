@@ -2,7 +2,7 @@ package io.ngrid.node.loop.repair;
 
 import io.ngrid.node.command.Command;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.StorageException;
@@ -37,7 +37,7 @@ final class SetAside {
     boolean update(GridState state, Iterable<String> queues) {
         boolean changed = false;
         for (String name : queues) {
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             long count = queue == null ? 0 : queue.damagedCount();
             if (count != counts.getOrDefault(name, 0L)) {
                 counts.compute(name, (same, old) -> count == 0 ? null : count);
@@ -51,7 +51,7 @@ final class SetAside {
         return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    List<QueueState> queues() {
+    List<ReadOnlyQueue> queues() {
         return counts.keySet().stream()
                 .map(host.state()::queue)
                 .filter(Objects::nonNull)
@@ -68,7 +68,7 @@ final class SetAside {
                 .toList();
     }
 
-    private static LongStream sequences(QueueState queue) {
+    private static LongStream sequences(ReadOnlyQueue queue) {
         return LongStream.iterate(
                 queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1));
     }
@@ -81,7 +81,7 @@ final class SetAside {
     List<Integrity.Element> unavailable(long key, List<Long> sequences) {
         GridState state = host.state();
         List<Integrity.Element> queued = new ArrayList<>();
-        for (QueueState queue : state.queues().values().filter(each -> each.created() == key)) {
+        for (ReadOnlyQueue queue : state.queues().values().filter(each -> each.created() == key)) {
             List<Long> contained = sequences.stream().filter(queue::contains).toList();
             contained.forEach(sequence ->
                     queued.add(new Integrity.Element(queue.settings().name(), sequence)));
@@ -99,9 +99,9 @@ final class SetAside {
     }
 
     /** The commands that reinstate the elements which this node can read. Checkpoint lane. */
-    static List<Command> reinstatements(List<QueueState> queues, Group store) {
+    static List<Command> reinstatements(List<ReadOnlyQueue> queues, Group store) {
         List<Command> commands = new ArrayList<>();
-        for (QueueState queue : queues) {
+        for (ReadOnlyQueue queue : queues) {
             commands.addAll(commands(
                     queue,
                     sequences(queue)
@@ -126,7 +126,7 @@ final class SetAside {
         }
     }
 
-    private static List<Command> commands(QueueState queue, List<Long> sequences, boolean damaged) {
+    private static List<Command> commands(ReadOnlyQueue queue, List<Long> sequences, boolean damaged) {
         List<Command> commands = new ArrayList<>();
         for (int from = 0; from < sequences.size(); from += MAX_PER_COMMAND) {
             commands.add(new Command.MarkDamaged(

@@ -5,7 +5,7 @@ import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.state.ChangedNames;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ final class CatalogTracker {
     private static Set<String> withSources(GridState state, Set<String> names) {
         Set<String> all = new HashSet<>(names);
         for (String name : names) {
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             String source = queue == null ? null : queue.origin();
             if (source != null) {
                 all.add(source);
@@ -66,8 +66,8 @@ final class CatalogTracker {
     }
 
     private void compareQueue(String name, GridState before, GridState after) {
-        QueueState old = before.queue(name);
-        QueueState queue = after.queue(name);
+        ReadOnlyQueue old = before.queue(name);
+        ReadOnlyQueue queue = after.queue(name);
         if (!Names.isTemporary(name)
                 && (old == null || queue == null || !old.settings().equals(queue.settings()))) {
             changes.add(Set.of(name));

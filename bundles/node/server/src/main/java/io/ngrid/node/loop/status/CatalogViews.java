@@ -15,7 +15,7 @@ import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.OldestHolder;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.Turns;
 import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.gateway.Subscription;
@@ -140,7 +140,7 @@ final class CatalogViews {
         return Objects.requireNonNull(views);
     }
 
-    private static TopicView topic(Source from, QueueState topic) {
+    private static TopicView topic(Source from, ReadOnlyQueue topic) {
         String name = topic.settings().name();
         return new TopicView(
                 Names.unqualified(name),
@@ -155,7 +155,7 @@ final class CatalogViews {
     }
 
     /** With n elements, one more of their average size fits exactly if 1/(n+1) of the capacity in bytes is free. */
-    private static boolean refusesAverageElement(QueueState queue) {
+    private static boolean refusesAverageElement(ReadOnlyQueue queue) {
         Long limit = queue.settings().deliveries().capacityBytes();
         long bytes = limit == null ? 0 : Math.max(1, limit / (queue.totalSize() + 1));
         boolean canDrop = queue.settings().fullPolicy() == FullPolicy.DROP_OLDEST
@@ -163,7 +163,7 @@ final class CatalogViews {
         return !canDrop && !queue.hasRoom(1, bytes);
     }
 
-    private static QueueView view(Source from, QueueState queue) {
+    private static QueueView view(Source from, ReadOnlyQueue queue) {
         QueueSettings settings = queue.settings();
         QueueRates.Rate rate = from.rates.of(settings.name(), queue.created());
         return new QueueView(
@@ -184,10 +184,10 @@ final class CatalogViews {
                 Printable.of(displayName(from.state, queue)));
     }
 
-    private static String displayName(GridState state, QueueState queue) {
+    private static String displayName(GridState state, ReadOnlyQueue queue) {
         String name = queue.settings().name();
         String origin = queue.origin();
-        QueueState source = origin != null && name.equals(origin + ".dlq") ? state.queue(origin) : queue;
+        ReadOnlyQueue source = origin != null && name.equals(origin + ".dlq") ? state.queue(origin) : queue;
         if (source == null
                 || source.isTemporary()
                 || source.settings().deliveries().topic() == null) {
@@ -197,7 +197,7 @@ final class CatalogViews {
                 + name.substring(source.settings().name().length());
     }
 
-    private static DeliveryView deliveries(GridState state, QueueState queue) {
+    private static DeliveryView deliveries(GridState state, ReadOnlyQueue queue) {
         QueueCounts counts = state.counts(queue);
         String deadLetters = queue.deadLetters();
         Backlog backlog = new Backlog(queue, state.time());
@@ -223,14 +223,14 @@ final class CatalogViews {
     }
 
     /** A key that waits for its rate or hold stays first in the rotation, but no consumer would get its element [Q58]. */
-    private static long next(QueueState queue, long now) {
+    private static long next(ReadOnlyQueue queue, long now) {
         long next = queue.isFair()
                 ? new Turns().next(queue, now)
                 : queue.inDeliveryOrder(0, 1).getFirst();
         return next == Turns.NONE ? -1 : next;
     }
 
-    private static @Nullable Blocker element(QueueState queue, Backlog backlog, long sequence) {
+    private static @Nullable Blocker element(ReadOnlyQueue queue, Backlog backlog, long sequence) {
         if (sequence == Backlog.NONE) {
             return null;
         }

@@ -4,7 +4,7 @@ import io.ngrid.api.Names;
 import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.view.QueueResources.Resource;
 import io.ngrid.spi.view.QueueResources.Usage;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class LargestQueues {
     private LargestQueues() {}
 
     static List<Usage> of(GridState state, QueueBudget budget, DiskRoom room) {
-        List<QueueState> queues =
+        List<ReadOnlyQueue> queues =
                 state.queues().values().filter(queue -> queue.origin() == null).toJavaList();
         List<Usage> found = new ArrayList<>(select(
                 queues,
@@ -32,7 +32,7 @@ final class LargestQueues {
 
     /** A queue is rejected only at a multiple of the free bytes, so it is selected before that even if another is far larger. */
     private static List<Usage> select(
-            List<QueueState> queues, Resource resource, ToLongFunction<QueueState> size, long minimumShare, long free) {
+            List<ReadOnlyQueue> queues, Resource resource, ToLongFunction<ReadOnlyQueue> size, long minimumShare, long free) {
         var sizes = queues.stream().mapToLong(size).summaryStatistics();
         long threshold = Math.max(minimumShare, Math.min(sizes.getMax() / 2, free));
         double ratio = sizes.getSum() / (double) Math.max(1, sizes.getSum() + free);

@@ -2,7 +2,7 @@ package io.ngrid.node.loop.status;
 
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.admin.KeyWaits;
 import io.ngrid.spi.view.NodeStatus.Blocker;
 import io.ngrid.spi.view.NodeStatus.DeliveryView;
@@ -13,7 +13,7 @@ final class WaitingKeys {
     private WaitingKeys() {}
 
     /** @param now log time */
-    static KeyWaits of(QueueState queue, DeliveryView deliveries, long now) {
+    static KeyWaits of(ReadOnlyQueue queue, DeliveryView deliveries, long now) {
         if (!queue.isFair()) {
             return KeyWaits.NONE;
         }
@@ -24,7 +24,7 @@ final class WaitingKeys {
     }
 
     /** An element whose retry is due after the limits of its key waits for that retry. */
-    private static boolean waits(QueueState queue, @Nullable Blocker element, long now) {
+    private static boolean waits(ReadOnlyQueue queue, @Nullable Blocker element, long now) {
         DeliveryRecord record = element == null || element.inFlight() ? null : queue.record(element.sequence());
         if (record == null) {
             return false;

@@ -19,7 +19,8 @@ import io.ngrid.node.loop.apply.DiskRoom;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.QueueBudget;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ class WriteAdmissionTest {
 
     @Test
     void reasonsCountTowardsTheDiskShare() {
-        long reasons = script.state().queues().get("q").get().reasonsKey();
+        long reasons = StoredReasons.key(script.state().queues().get("q").get());
         script.requests.limits(
                 QueueBudget.UNLIMITED,
                 new DiskRoom(40 * MIB, 128 * MIB, 0, Map.of(Q, 100 * MIB, reasons, 100 * MIB), 0));
@@ -198,7 +199,7 @@ class WriteAdmissionTest {
                 new CatalogAction.CreateTemporary(ActionTable.temporary(TEMPORARY, "t"), MINUTE));
     }
 
-    private QueueState temporary() {
+    private ReadOnlyQueue temporary() {
         return script.state().queues().get(TEMPORARY).get();
     }
 

@@ -18,7 +18,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.Owners;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
@@ -108,7 +108,7 @@ public final class StateCodec {
             }
         });
         QueueCodec queueCodec = queueCodec(format);
-        for (QueueState queue : state.queues().values()) {
+        for (ReadOnlyQueue queue : state.queues().values()) {
             if (format >= THIRD_FORMAT) {
                 queueCodec.write(out, queue);
             } else {
@@ -236,11 +236,11 @@ public final class StateCodec {
      */
     public static GridState read(DataInput in) throws IOException {
         Header header = readHeader(in);
-        Map<String, QueueState> queues = TreeMap.empty();
+        Map<String, ReadOnlyQueue> queues = TreeMap.empty();
         ExpiryIndex expiry = header.expiry();
         QueueCodec queueCodec = queueCodec(header.format());
         for (long i = 0; i < header.queues(); i++) {
-            QueueState queue = header.hasDeliveries() ? queueCodec.read(in) : QueueCodec.readPlain(in);
+            ReadOnlyQueue queue = header.hasDeliveries() ? queueCodec.read(in) : QueueCodec.readPlain(in);
             queues = queues.put(queue.settings().name(), queue);
             expiry = expiry.changed(null, queue);
         }

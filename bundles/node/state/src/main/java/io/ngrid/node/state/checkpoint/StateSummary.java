@@ -2,7 +2,7 @@ package io.ngrid.node.state.checkpoint;
 
 import io.ngrid.node.command.Blocks;
 import io.ngrid.node.state.queue.QueueCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.io.DataInput;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public record StateSummary(List<Part> queues, List<Part> maps) {
                         StateCodec.queueCodec(header.format()).summarize(in);
                 queues.add(new Part(queue.name(), queue.size()));
             } else {
-                QueueState queue = QueueCodec.readPlain(in);
+                ReadOnlyQueue queue = QueueCodec.readPlain(in);
                 queues.add(new Part(queue.settings().name(), queue.size()));
             }
         }

@@ -22,7 +22,7 @@ public final class Backlog {
     /** One failure is common in a healthy queue. */
     private static final int REPEATED_FAILURES = 2;
 
-    private final QueueState queue;
+    private final ReadOnlyQueue queue;
     private final long now;
     private final WaitIndex waits;
 
@@ -30,15 +30,15 @@ public final class Backlog {
     private final List<LongUnaryOperator> states;
 
     /** @param now log time */
-    public Backlog(QueueState queue, long now) {
+    public Backlog(ReadOnlyQueue queue, long now) {
         this.queue = queue;
         this.now = now;
-        waits = queue.deliveries().records().waits();
+        waits = DeliveryState.of(queue).records().waits();
         states = List.of(queue::readyFrom, this::leaseFrom, waits.retrying()::ceiling);
     }
 
     private long leaseFrom(long sequence) {
-        Node<DeliveryRecord> lease = queue.deliveries().records().leases().ceiling(sequence);
+        Node<DeliveryRecord> lease = DeliveryState.of(queue).records().leases().ceiling(sequence);
         return lease == null ? NONE : lease.key;
     }
 
@@ -86,7 +86,7 @@ public final class Backlog {
         DeliveryRecord record = queue.record(sequence);
         return record != null && record.isScheduled()
                 ? NONE
-                : Objects.requireNonNullElse(waits.dueTimes().get(sequence), queue.offeredBy(sequence));
+                : Objects.requireNonNullElse(waits.dueTimes().get(sequence), QueueTimes.offeredBy(queue, sequence));
     }
 
     private Comparator<Long> byAge() {
@@ -100,12 +100,12 @@ public final class Backlog {
      * an older one, which may only be the head of a long backlog.
      */
     public long blocker() {
-        long blocked = queue.firstBlocked(DeliveryRecord.NO_DEADLINE - 1);
+        long blocked = KeyOrder.firstBlocked(queue, DeliveryRecord.NO_DEADLINE - 1);
         if (blocked == NONE || queue.hasConcurrentKeys()) {
             return NONE;
         }
         List<Long> blockers = new ArrayList<>();
-        blockers.add(queue.blocker(Objects.requireNonNull(queue.record(blocked))));
+        blockers.add(KeyOrder.blocker(queue, Objects.requireNonNull(queue.record(blocked))));
         for (LongUnaryOperator state : states) {
             long sequence = state.applyAsLong(0);
             for (int left = CANDIDATES; left > 0 && sequence != NONE; left--) {
@@ -127,7 +127,7 @@ public final class Backlog {
         DeliveryRecord record = queue.record(sequence);
         OrderingKeys.Key key = record == null || !record.isOrdered()
                 ? null
-                : queue.deliveries().ordering().get(record.orderingKey());
+                : DeliveryState.of(queue).ordering().get(record.orderingKey());
         return key != null && key.active() == sequence && key.hasBlocked();
     }
 

@@ -38,11 +38,11 @@ final class ConcurrentKeys {
         if (!hasSlot) {
             return after;
         }
-        after = after.withIndexedKeys();
+        after = KeyOrder.withIndexedKeys(after);
         // An expired element also ends the loop. Its removal changes the key again, so the limit on transitions applies
         // [Q7].
         for (long next = firstBlocked(after, key); next != 0; next = firstBlocked(after, key)) {
-            after = after.activated(next, now, level);
+            after = KeyOrder.activated(after, next, now, level);
             if (!Objects.requireNonNull(after.record(next)).awaitsRepair()) {
                 break;
             }
@@ -51,7 +51,7 @@ final class ConcurrentKeys {
     }
 
     /** Whether a returned or redriven element has to be delivered before the ready one. */
-    private static boolean isPreceded(QueueState queue, long ready, DeliveryRecord record) {
+    private static boolean isPreceded(ReadOnlyQueue queue, long ready, DeliveryRecord record) {
         long next = firstBlocked(queue, record.orderingKey());
         if (next == 0) {
             return false;
@@ -61,13 +61,13 @@ final class ConcurrentKeys {
     }
 
     /** The element of a key that is delivered next, ready or not; 0 if none is due. The keys must be indexed. */
-    static long next(QueueState queue, long key) {
-        long ready = queue.fairness().rotation().get(key).ready();
+    static long next(ReadOnlyQueue queue, long key) {
+        long ready = Fairness.of(queue).rotation().get(key).ready();
         return ready != 0 ? ready : firstBlocked(queue, key);
     }
 
-    private static long firstBlocked(QueueState queue, long key) {
-        OrderingKeys.Key elements = queue.deliveries().ordering().get(key);
+    private static long firstBlocked(ReadOnlyQueue queue, long key) {
+        OrderingKeys.Key elements = DeliveryState.of(queue).ordering().get(key);
         return elements == null ? 0 : elements.next(true);
     }
 }

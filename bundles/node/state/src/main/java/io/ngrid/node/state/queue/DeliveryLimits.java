@@ -16,52 +16,52 @@ public final class DeliveryLimits {
     private DeliveryLimits() {}
 
     /** Whether a limit or the hold of a key may keep a ready element from being delivered. */
-    public static boolean applyTo(QueueState queue) {
+    public static boolean applyTo(ReadOnlyQueue queue) {
         return queue.isFair() || Settings.limitsDeliveries(queue.settings().deliveries());
     }
 
-    public static @Nullable DeliveryRate rate(QueueState queue) {
+    public static @Nullable DeliveryRate rate(ReadOnlyQueue queue) {
         return Settings.DELIVERY_RATE.get(queue.settings().deliveries());
     }
 
     /** The number of further elements that may be in flight; {@link Long#MAX_VALUE} without that limit. */
-    public static long inFlightRoom(QueueState queue) {
+    public static long inFlightRoom(ReadOnlyQueue queue) {
         Long max = Settings.IN_FLIGHT_MAX.get(queue.settings().deliveries());
         return max == null ? UNLIMITED : Math.max(0, max - queue.held().inFlight());
     }
 
     /** The most elements that the limits grant to polls. A polled element is never in flight, so only the rates and holds apply. */
-    public static long forPolls(QueueState queue, long now) {
+    public static long forPolls(ReadOnlyQueue queue, long now) {
         return KeyDeliveries.earliest(queue) > now ? 0 : grantsOfRate(queue, now);
     }
 
-    private static long grantsOfRate(QueueState queue, long now) {
+    private static long grantsOfRate(ReadOnlyQueue queue, long now) {
         DeliveryRate rate = rate(queue);
-        return rate == null ? UNLIMITED : queue.deliveries().grants().allowed(rate, now);
+        return rate == null ? UNLIMITED : DeliveryState.of(queue).grants().allowed(rate, now);
     }
 
     /** The most elements that the limits grant to receives. */
-    public static long forReceives(QueueState queue, long now) {
+    public static long forReceives(ReadOnlyQueue queue, long now) {
         return Math.min(inFlightRoom(queue), forPolls(queue, now));
     }
 
     /** The same for following elements, which are not ready and may be of other keys than the ready ones [Q41]. */
-    public static long forFollowers(QueueState queue, long now) {
+    public static long forFollowers(ReadOnlyQueue queue, long now) {
         return Math.min(inFlightRoom(queue), grantsOfRate(queue, now));
     }
 
     /** The number of elements that a receive of {@code max} could lease. */
-    public static long receivable(QueueState queue, long now, long max) {
+    public static long receivable(ReadOnlyQueue queue, long now, long max) {
         return KeyDeliveries.grantable(queue, now, Math.min(max, forReceives(queue, now)));
     }
 
     /** The time from which the rates and holds allow a request that was made at {@code demand}; that time itself without any. */
-    public static long nextDelivery(QueueState queue, long demand) {
+    public static long nextDelivery(ReadOnlyQueue queue, long demand) {
         return Math.max(nextGrant(queue, demand), KeyDeliveries.earliest(queue));
     }
 
     /** The same for a request that names elements: the time from which any of them is allowed. */
-    public static long nextDelivery(QueueState queue, List<Long> sequences, long demand) {
+    public static long nextDelivery(ReadOnlyQueue queue, List<Long> sequences, long demand) {
         long earliestKey = sequences.stream()
                 .mapToLong(sequence -> KeyDeliveries.notBeforeElement(queue, sequence))
                 .min()
@@ -70,14 +70,14 @@ public final class DeliveryLimits {
     }
 
     /** The same for {@code delivery.rate} alone. */
-    public static long nextGrant(QueueState queue, long demand) {
+    public static long nextGrant(ReadOnlyQueue queue, long demand) {
         DeliveryRate rate = rate(queue);
-        return rate == null ? demand : queue.deliveries().grants().next(rate, demand);
+        return rate == null ? demand : DeliveryState.of(queue).grants().next(rate, demand);
     }
 
     /** The current distance between two grants of the queue's rate. */
-    public static long intervalNanos(QueueState queue, DeliveryRate rate) {
-        return queue.deliveries().grants().intervalNanos(rate, 0);
+    public static long intervalNanos(ReadOnlyQueue queue, DeliveryRate rate) {
+        return DeliveryState.of(queue).grants().intervalNanos(rate, 0);
     }
 
     /** Counts deliveries against the queue's rate. There must be at least one, and no more than the rate grants. */
@@ -93,7 +93,7 @@ public final class DeliveryLimits {
      * The key of the setting that holds ready elements back, {@link #RELEASE}, or an empty string. The queue's rate does so until allowance
      * remains unused.
      */
-    public static String reached(QueueState queue, long now) {
+    public static String reached(ReadOnlyQueue queue, long now) {
         if (queue.available() == 0) {
             return "";
         } else if (inFlightRoom(queue) == 0) {

@@ -53,7 +53,8 @@ public record DeliveryRecord(
                 LastError.NONE);
     }
 
-    public enum Status {
+    /** {@link StatusTransitions} lists the legal changes. */
+public enum Status {
         /** Available for delivery. */
         READY,
         /** Leased to a consumer. */

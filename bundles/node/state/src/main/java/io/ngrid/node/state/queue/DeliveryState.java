@@ -14,42 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param early ready elements that precede the last run
  * @param records the elements that are in flight, delayed or previously delivered, by sequence
  * @param held counts of the elements that are not ready
- * @param expiredBelow the TTL has expired for all lower sequences
- * @param offerTimes the offer times
  * @param sizes element sizes, if the queue has a capacity in bytes
- * @param paused whether an operator has stopped polls and receives [Q24]
- * @param ownerDeadline the end of the lease of a temporary queue [Q37], otherwise {@link DeliveryRecord#NO_DEADLINE}
- * @param grants the position in the schedule of {@code delivery.rate} [Q56]
  * @param fairness the turns and limits of the keys [Q58]
  */
-record DeliveryState(
-        SequenceSet early,
-        Records records,
-        Held held,
-        Totals totals,
-        long expiredBelow,
-        OfferTimes offerTimes,
-        ElementSizes sizes,
-        boolean paused,
-        OrderingKeys ordering,
-        DedupKeys dedup,
-        long ownerDeadline,
-        Grants grants,
-        Fairness fairness) {
-    static final DeliveryState NONE = new DeliveryState(
-            SequenceSet.NONE,
-            Records.NONE,
-            Held.NONE,
-            Totals.NONE,
-            0,
-            OfferTimes.NONE,
-            ElementSizes.NONE,
-            false,
-            OrderingKeys.NONE,
-            DedupKeys.NONE,
-            DeliveryRecord.NO_DEADLINE,
-            Grants.NONE,
-            Fairness.NONE);
+record DeliveryState(SequenceSet early, Records records, Held held, Totals totals, ExpiryScan scan, ElementSizes sizes, OrderingKeys ordering, DedupKeys dedup, Controls controls, Fairness fairness) {
+    static final DeliveryState NONE = new DeliveryState(SequenceSet.NONE, Records.NONE, Held.NONE, Totals.NONE, ExpiryScan.NONE, ElementSizes.NONE, OrderingKeys.NONE, DedupKeys.NONE, Controls.NONE, Fairness.NONE);
+
+    static DeliveryState of(ReadOnlyQueue queue) {
+        return QueueState.of(queue).deliveries();
+    }
+
+    OfferTimes offerTimes() {
+        return scan.offerTimes();
+    }
+
+    Grants grants() {
+        return controls.grants();
+    }
 
     /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
@@ -59,7 +40,7 @@ record DeliveryState(
     long memoryBytes() {
         return early.memoryBytes()
                 + records.memoryBytes()
-                + 16L * offerTimes.times().length
+                + 16L * offerTimes().times().length
                 + sizes.bySequence().memoryBytes()
                 + ordering.memoryBytes()
                 + fairness.memoryBytes(ordering)
@@ -123,21 +104,9 @@ record DeliveryState(
         if (before == null && none) {
             return this;
         }
-        OrderingKeys keys = ordering.changed(sequence, before, record);
-        return new DeliveryState(
-                early,
-                records.changed(sequence, before, none ? null : record),
-                held.moved(before, record),
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                keys,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness.changed(sequence, before, record, keys));
+        StatusTransitions.check(sequence, before, record);
+OrderingKeys keys = ordering.changed(sequence, before, record);
+        return new DeliveryState(early, records.changed(sequence, before, none ? null : record), held.moved(before, record), totals, scan, sizes, keys, dedup, controls, fairness.changed(sequence, before, record, keys));
     }
 
     /** Removes the record, size and due time of an element. */
@@ -148,20 +117,7 @@ record DeliveryState(
     DeliveryState withEarly(SequenceSet changed) {
         return changed == early
                 ? this
-                : new DeliveryState(
-                        changed,
-                        records,
-                        held,
-                        totals,
-                        expiredBelow,
-                        offerTimes,
-                        sizes,
-                        paused,
-                        ordering,
-                        dedup,
-                        ownerDeadline,
-                        grants,
-                        fairness);
+                : new DeliveryState(changed, records, held, totals, scan, sizes, ordering, dedup, controls, fairness);
     }
 
     /** Counts a receive that returned elements. */
@@ -175,39 +131,13 @@ record DeliveryState(
                 totals.receipts(), totals.acked() + moreAcked, totals.expired() + moreExpired, totals.redelivered()));
     }
 
-    private DeliveryState with(Totals changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                changed,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+    DeliveryState with(Totals changed) {
+        return new DeliveryState(early, records, held, changed, scan, sizes, ordering, dedup, controls, fairness);
     }
 
     DeliveryState expiredBelow(long sequence) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                sequence,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
-    }
+return with(new ExpiryScan(scan.offerTimes(), sequence));
+}
 
     DeliveryState with(Reasons changed) {
         return with(records.with(changed));
@@ -218,20 +148,7 @@ record DeliveryState(
     }
 
     private DeliveryState with(Records changed) {
-        return new DeliveryState(
-                early,
-                changed,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, changed, held, totals, scan, sizes, ordering, dedup, controls, fairness);
     }
 
     /** Sets the records of a state that has none, and derives the counts, expiries and ordering keys from them. */
@@ -246,54 +163,19 @@ record DeliveryState(
             waits = waits.withDamageChanged(record.key, null, record.value);
             keys = keys.changed(record.key, null, record.value);
         }
-        return new DeliveryState(
-                early,
-                loaded.with(options).with(waits),
-                counted,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                keys.editing(null),
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, loaded.with(options).with(waits), counted, totals, scan, sizes, keys.editing(null), dedup, controls, fairness);
     }
 
     DeliveryState with(OfferTimes changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                changed,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
-    }
+return with(scan.with(changed));
+}
+
+DeliveryState with(ExpiryScan changed) {
+return new DeliveryState(early, records, held, totals, changed, sizes, ordering, dedup, controls, fairness);
+}
 
     DeliveryState with(ElementSizes changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                changed,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, changed, ordering, dedup, controls, fairness);
     }
 
     DeliveryState withoutSizesAndDueTimes(long first, long count) {
@@ -304,122 +186,27 @@ record DeliveryState(
 
     /** Removes all elements but keeps the counters. */
     DeliveryState cleared() {
-        return new DeliveryState(
-                SequenceSet.NONE,
-                records.cleared(),
-                Held.NONE,
-                totals,
-                expiredBelow,
-                OfferTimes.NONE,
-                ElementSizes.NONE,
-                paused,
-                OrderingKeys.NONE,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness.cleared());
+        return new DeliveryState(SequenceSet.NONE, records.cleared(), Held.NONE, totals, scan.with(OfferTimes.NONE), ElementSizes.NONE, OrderingKeys.NONE, dedup, controls, fairness.cleared());
     }
 
-    DeliveryState paused(boolean changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                changed,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
-    }
+    DeliveryState with(Controls changed) {
+return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, changed, fairness);
+}
 
     DeliveryState with(Grants changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                changed,
-                fairness);
-    }
+return with(controls.with(changed));
+}
 
     DeliveryState with(Fairness changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                changed);
-    }
-
-    DeliveryState ownedUntil(long deadline) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                deadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, controls, changed);
     }
 
     DeliveryState with(DedupKeys changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                changed,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, sizes, ordering, changed, controls, fairness);
     }
 
     DeliveryState with(OrderingKeys changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                changed,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, sizes, changed, dedup, controls, fairness);
     }
 
     /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
@@ -429,19 +216,6 @@ record DeliveryState(
 
     /** {@linkplain SequenceTree#editing Edits} the records and ordering keys in place; see {@link QueueState#editing}. */
     DeliveryState editing(@Nullable Object editor) {
-        return new DeliveryState(
-                early,
-                records.editing(editor),
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering.editing(editor),
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness.editing(editor));
+        return new DeliveryState(early, records.editing(editor), held, totals, scan, sizes, ordering.editing(editor), dedup, controls, fairness.editing(editor));
     }
 }

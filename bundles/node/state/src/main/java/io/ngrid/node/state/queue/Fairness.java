@@ -27,6 +27,10 @@ record Fairness(
     static final Fairness NONE =
             new Fairness(null, Rotation.NONE, KeyGrants.NONE, KeySlots.NONE, KeyConversion.DONE, List.empty());
 
+    static Fairness of(ReadOnlyQueue queue) {
+        return DeliveryState.of(queue).fairness();
+    }
+
     /** The state of a queue without elements. */
     static Fairness of(DeliverySettings settings) {
         return NONE.reconfigured(settings, DeliveryState.NONE);

@@ -24,13 +24,13 @@ public record KeyConversion(boolean firstPass, long from) {
         return from == 0;
     }
 
-    /** Converts up to {@code limit} elements in each pass, if the queue {@linkplain QueueState#isConverting is converting}. */
+    /** Converts up to {@code limit} elements in each pass, if the queue {@linkplain ReadOnlyQueue#isConverting is converting}. */
     public static QueueState step(QueueState queue, int limit, long now, int level) {
         if (!queue.isConverting()) {
             return queue;
         }
         KeyConversion current = queue.fairness().conversion();
-        QueueState after = queue.withIndexedKeys();
+        QueueState after = KeyOrder.withIndexedKeys(queue);
         long left = (long) limit * SKIPS_PER_STEP;
         for (Iterator<RecordedElement> records = queue.recordsFrom(current.from); records.hasNext(); ) {
             RecordedElement next = records.next();
@@ -54,7 +54,7 @@ public record KeyConversion(boolean firstPass, long from) {
     private QueueState convert(QueueState queue, long sequence, DeliveryRecord record, long now, int level) {
         Fairness fairness = queue.fairness();
         if (record.status() == Status.BLOCKED) {
-            return queue.activated(sequence, now, level);
+            return KeyOrder.activated(queue, sequence, now, level);
         } else if (!firstPass) {
             return queue.with(fairness.withChanged(record.orderingKey()));
         } else if (!fairness.isConcurrent()

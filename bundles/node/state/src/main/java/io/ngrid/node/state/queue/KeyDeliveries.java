@@ -14,66 +14,66 @@ public final class KeyDeliveries {
     private KeyDeliveries() {}
 
     /** The time from which a key's rate and hold allow its next delivery. */
-    public static long notBefore(QueueState queue, long key) {
-        return key == 0 || !queue.isFair() ? 0 : Math.max(queue.fairness().nextGrant(key), heldUntil(queue, key));
+    public static long notBefore(ReadOnlyQueue queue, long key) {
+        return key == 0 || !queue.isFair() ? 0 : Math.max(Fairness.of(queue).nextGrant(key), heldUntil(queue, key));
     }
 
     /** The same for the key of an element. */
-    public static long notBeforeElement(QueueState queue, long sequence) {
+    public static long notBeforeElement(ReadOnlyQueue queue, long sequence) {
         DeliveryRecord record = queue.isFair() ? queue.record(sequence) : null;
         return record == null ? 0 : notBefore(queue, record.orderingKey());
     }
 
     /** The end of a key's last hold, or 0. */
-    public static long heldUntil(QueueState queue, long key) {
-        return queue.fairness().rotation().get(key).heldUntil();
+    public static long heldUntil(ReadOnlyQueue queue, long key) {
+        return Fairness.of(queue).rotation().get(key).heldUntil();
     }
 
     /** The time from which any ready element may be delivered; 0 if none is ready. */
-    public static long earliest(QueueState queue) {
-        PackedMap<Rotation.Turn> order = queue.fairness().rotation().order();
+    public static long earliest(ReadOnlyQueue queue) {
+        PackedMap<Rotation.Turn> order = Fairness.of(queue).rotation().order();
         return order.isEmpty() || Turns.sharedCount(queue) > 0 ? 0 : order.aggregate();
     }
 
     /** Whether it is a hold, and not the rate, that delays the key with the {@linkplain #earliest earliest} time. */
-    static boolean isEarliestHeld(QueueState queue) {
-        PackedMap<Rotation.Turn> order = queue.fairness().rotation().order();
+    static boolean isEarliestHeld(ReadOnlyQueue queue) {
+        PackedMap<Rotation.Turn> order = Fairness.of(queue).rotation().order();
         Rotation.Turn turn = Objects.requireNonNull(order.ceiling(0, order.aggregate())).value;
         return heldUntil(queue, keyOf(queue, turn)) == turn.notBefore();
     }
 
     /** The number of elements that the limits of their keys grant at a time. It counts only up to {@code max}, because it visits the keys. */
-    public static long grantable(QueueState queue, long now, long max) {
+    public static long grantable(ReadOnlyQueue queue, long now, long max) {
         if (!queue.isFair() || queue.available() == 0) {
             return Math.min(max, queue.available());
         }
-        PackedMap<Rotation.Turn> order = queue.fairness().rotation().order();
+        PackedMap<Rotation.Turn> order = Fairness.of(queue).rotation().order();
         long count = Turns.sharedCount(queue);
         for (Node<Rotation.Turn> turn = order.ceiling(0, now);
                 turn != null && count < max;
                 turn = order.ceiling(turn.key + 1, now)) {
-            count += queue.fairness().isConcurrent() ? grantableOfKey(queue, keyOf(queue, turn.value), now) : 1;
+            count += Fairness.of(queue).isConcurrent() ? grantableOfKey(queue, keyOf(queue, turn.value), now) : 1;
         }
         return Math.min(max, count);
     }
 
-    private static long grantableOfKey(QueueState queue, long key, long now) {
-        Fairness fairness = queue.fairness();
+    private static long grantableOfKey(ReadOnlyQueue queue, long key, long now) {
+        Fairness fairness = Fairness.of(queue);
         OrderingKeys.Key elements =
-                Objects.requireNonNull(queue.deliveries().ordering().get(key));
+                Objects.requireNonNull(DeliveryState.of(queue).ordering().get(key));
         long due = 1L + elements.blocked().size() + elements.redriven().size();
         long count = Math.min(due, fairness.maxSlots() - fairness.slots().usedBy(key));
         DeliveryRate rate = fairness.rate();
         return rate == null ? count : Math.min(count, fairness.grants().of(key).allowed(rate, now));
     }
 
-    private static long keyOf(QueueState queue, Rotation.Turn turn) {
+    private static long keyOf(ReadOnlyQueue queue, Rotation.Turn turn) {
         return Objects.requireNonNull(queue.record(turn.sequence())).orderingKey();
     }
 
     /** Counts the delivery of an element that has just left the ready or blocked ones of a fair queue, and makes its successor ready if the key allows that. */
     public static QueueState delivered(QueueState queue, long key, long now, int level) {
-        return queue.with(queue.fairness().granted(key, now)).unblock(now, level);
+        return KeyOrder.unblock(queue.with(queue.fairness().granted(key, now)), now, level);
     }
 
     /** Lets a new lease share the slot of the one that it follows [Q41]. With one slot for each key, it does so anyway. */
@@ -107,33 +107,33 @@ public final class KeyDeliveries {
                     && record.status() != DeliveryRecord.Status.IN_FLIGHT
                     && record.wasDelivered()
                     && record.deadline() <= end) {
-                after = after.requeued(sequence, record.ready(record.attempts()));
+                after = KeyOrder.requeued(after, sequence, record.ready(record.attempts()));
             }
         }
         return after;
     }
 
     /** The number of elements that have the key of an element, and are not blocked. With one slot, they are those in flight. */
-    public static int unblockedCount(QueueState queue, long sequence) {
+    public static int unblockedCount(ReadOnlyQueue queue, long sequence) {
         DeliveryRecord record = queue.record(sequence);
         OrderingKeys.Key key =
-                record == null ? null : queue.deliveries().ordering().get(record.orderingKey());
+                record == null ? null : DeliveryState.of(queue).ordering().get(record.orderingKey());
         return key == null ? 0 : 1 + key.followers().size();
     }
 
     /** The number of keys whose last grant is remembered. */
-    public static int grantCount(QueueState queue) {
-        return queue.fairness().grants().byKey().size();
+    public static int grantCount(ReadOnlyQueue queue) {
+        return Fairness.of(queue).grants().byKey().size();
     }
 
-    /** The part of {@link QueueState#memoryBytes} that they take. */
-    public static long grantBytes(QueueState queue) {
-        return queue.fairness().grants().byKey().memoryBytes();
+    /** The part of {@link ReadOnlyQueue#memoryBytes} that they take. */
+    public static long grantBytes(ReadOnlyQueue queue) {
+        return Fairness.of(queue).grants().byKey().memoryBytes();
     }
 
     /** When the oldest of those grants is forgotten; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
-    public static long grantsDeadline(QueueState queue) {
-        return queue.fairness().grants().deadline(queue.fairness().rate());
+    public static long grantsDeadline(ReadOnlyQueue queue) {
+        return Fairness.of(queue).grants().deadline(Fairness.of(queue).rate());
     }
 
     /** Forgets up to {@code limit} grants. Their deadline must have passed. */

@@ -36,15 +36,15 @@ public final class KeyRanking {
     /** @param until a log time, or 0 if the end is unknown */
     private record Wait(long sequence, Cause cause, long until) {}
 
-    private final QueueState queue;
+    private final ReadOnlyQueue queue;
     private final OrderingKeys ordering;
     private final long now;
 
     /** @param now log time */
-    public KeyRanking(QueueState queue, long now) {
+    public KeyRanking(ReadOnlyQueue queue, long now) {
         this.queue = queue;
         this.now = now;
-        ordering = queue.deliveries().ordering();
+        ordering = DeliveryState.of(queue).ordering();
     }
 
     /** The number of keys that have elements. */
@@ -75,7 +75,7 @@ public final class KeyRanking {
         List<Size> sizes = sizes(max);
         Map<Long, LongSummaryStatistics> leases = new HashMap<>();
         sizes.forEach(size -> leases.put(record(size.member).orderingKey(), new LongSummaryStatistics()));
-        for (Node<DeliveryRecord> lease : queue.deliveries().records().leases()) {
+        for (Node<DeliveryRecord> lease : DeliveryState.of(queue).records().leases()) {
             LongSummaryStatistics ofKey = leases.get(lease.value.orderingKey());
             if (ofKey != null) {
                 ofKey.accept(lease.key);
@@ -147,7 +147,7 @@ public final class KeyRanking {
     /** The element whose state explains the key's wait. */
     private long decisive(long key, long elements, LongSummaryStatistics inFlight) {
         OrderingKeys.Key members = Objects.requireNonNull(ordering.get(key));
-        long ready = queue.fairness().rotation().get(key).ready();
+        long ready = Fairness.of(queue).rotation().get(key).ready();
         if (ready != 0) {
             return ready;
         } else if (members.active() == 0) {

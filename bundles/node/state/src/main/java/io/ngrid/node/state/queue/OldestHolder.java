@@ -7,9 +7,9 @@ public final class OldestHolder {
     private OldestHolder() {}
 
     /** The ID of the node that holds the in-flight element with the lowest sequence; empty if there is none. */
-    public static String of(QueueState queue) {
+    public static String of(ReadOnlyQueue queue) {
         SequenceTree.Node<DeliveryRecord> lease =
-                queue.deliveries().records().leases().ceiling(0);
+                DeliveryState.of(queue).records().leases().ceiling(0);
         String node = lease == null ? null : lease.value.node();
         return node == null ? "" : node;
     }

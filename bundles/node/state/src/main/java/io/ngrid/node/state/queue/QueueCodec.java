@@ -54,11 +54,11 @@ public final class QueueCodec {
     }
 
     /** Writes a queue without delivery state, as one block. */
-    public static void writePlain(DataOutput out, QueueState queue) throws IOException {
+    public static void writePlain(DataOutput out, ReadOnlyQueue queue) throws IOException {
         Blocks.write(out, block -> {
             block.varint(queue.created());
             SettingsCodec.write(block, queue.settings());
-            block.varint(queue.head());
+            block.varint(QueueState.of(queue).head());
             block.varint(queue.tail());
             block.varint(queue.offered());
             block.varint(queue.polled());
@@ -82,12 +82,12 @@ public final class QueueCodec {
         }
     }
 
-    public void write(DataOutput out, QueueState queue) throws IOException {
-        DeliveryState deliveries = queue.deliveries();
+    public void write(DataOutput out, ReadOnlyQueue queue) throws IOException {
+        DeliveryState deliveries = DeliveryState.of(queue);
         Blocks.write(out, block -> {
             block.varint(queue.created());
             SettingsCodec.writeExtended(block, queue.settings());
-            block.varint(queue.head());
+            block.varint(QueueState.of(queue).head());
             block.varint(queue.tail());
             block.varint(queue.offered());
             block.varint(queue.polled());
@@ -97,7 +97,7 @@ public final class QueueCodec {
             block.varint(deliveries.totals().acked());
             block.varint(deliveries.totals().expired());
             block.varint(deliveries.totals().redelivered());
-            block.varint(deliveries.expiredBelow());
+            block.varint(deliveries.scan().expiredBelow());
             block.varint(deliveries.offerTimes().resolution());
             block.longs(boxed(deliveries.offerTimes().sequences()));
             block.longs(boxed(deliveries.offerTimes().times()));
@@ -123,8 +123,8 @@ public final class QueueCodec {
             // Trailing fields are omitted while they are unused, so that older releases can read the block.
             Provenance provenance = queue.provenance();
             boolean counted = deliveries.dedup().size() > 0 || provenance != null;
-            if (deliveries.paused() || counted) {
-                block.bool(deliveries.paused());
+            if (queue.isPaused() || counted) {
+                block.bool(queue.isPaused());
             }
             if (counted) {
                 block.varint(deliveries.dedup().size());
@@ -321,20 +321,7 @@ public final class QueueCodec {
         long expiredBelow = block.varint();
         long resolution = block.varint();
         OfferTimes offerTimes = OfferTimes.of(unboxed(block.longs()), unboxed(block.longs()), resolution);
-        DeliveryState deliveries = new DeliveryState(
-                SequenceSet.NONE,
-                Records.NONE,
-                Held.NONE,
-                totals,
-                expiredBelow,
-                offerTimes,
-                ElementSizes.NONE,
-                false,
-                OrderingKeys.NONE,
-                DedupKeys.NONE,
-                DeliveryRecord.NO_DEADLINE,
-                Grants.NONE,
-                Fairness.NONE);
+        DeliveryState deliveries = DeliveryState.NONE.with(totals).with(new ExpiryScan(offerTimes, expiredBelow));
         try {
             QueueState queue = new QueueState(
                     created, settings, head, tail, offered, polled, deliveries, deadLetters, origin, null);
@@ -356,9 +343,7 @@ public final class QueueCodec {
             return new Header(
                     queue.withProvenance(provenance)
                             .with(deliveries
-                                    .paused(paused)
-                                    .ownedUntil(owned)
-                                    .with(grants)
+                                    .with(new Controls(paused, owned, grants))
                                     .with(Fairness.of(settings.deliveries()).with(conversion))
                                     .with(dedup)
                                     .with(reasons)),

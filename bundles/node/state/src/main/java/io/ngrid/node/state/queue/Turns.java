@@ -19,8 +19,8 @@ public final class Turns {
     private final long[] sharedFrom = new long[OfferOptions.MAX_PRIORITY + 1];
 
     /** The element whose turn it is at a log time, or {@link #NONE}. */
-    public long next(QueueState queue, long now) {
-        Rotation rotation = queue.fairness().rotation();
+    public long next(ReadOnlyQueue queue, long now) {
+        Rotation rotation = Fairness.of(queue).rotation();
         Node<Rotation.Turn> first = rotation.order().ceiling(0, now);
         int priority = sharedPriority(queue);
         long next = NONE;
@@ -31,11 +31,11 @@ public final class Turns {
             next = first.value.sequence();
         }
         // The next entry removes an expired element that the limit on transitions has left [Q39].
-        return next == NONE || queue.deliverable(List.of(next), now).isEmpty() ? NONE : next;
+        return next == NONE || QueueTimes.deliverable(queue, List.of(next), now).isEmpty() ? NONE : next;
     }
 
     /** The element that a queue of any order delivers next. If every key has to wait, it is of the one that is due first. {@link #NONE} if none is ready. */
-    public static long head(QueueState queue, long now) {
+    public static long head(ReadOnlyQueue queue, long now) {
         if (queue.isFair() && !queue.isConverting()) {
             long next = new Turns().next(queue, Math.max(now, KeyDeliveries.earliest(queue)));
             if (next != NONE) {
@@ -51,8 +51,8 @@ public final class Turns {
     }
 
     /** The number of ready elements without a key. */
-    static long sharedCount(QueueState queue) {
-        return queue.size() - queue.fairness().rotation().order().size();
+    static long sharedCount(ReadOnlyQueue queue) {
+        return queue.size() - Fairness.of(queue).rotation().order().size();
     }
 
     /** Gives the elements without a key a turn if one has become ready, and takes it away if none is left. */
@@ -65,19 +65,19 @@ public final class Turns {
     }
 
     /** The highest priority of a ready element without a key; -1 if there is none. */
-    private static int sharedPriority(QueueState queue) {
-        List<SequenceSet> keyed = queue.fairness().rotation().keyed();
+    private static int sharedPriority(ReadOnlyQueue queue) {
+        List<SequenceSet> keyed = Fairness.of(queue).rotation().keyed();
         int priority = sharedCount(queue) > 0 ? OfferOptions.MAX_PRIORITY : -1;
         while (priority >= 0
-                && queue.readyCount(priority) == keyed.get(priority).count()) {
+                && QueueState.of(queue).readyCount(priority) == keyed.get(priority).count()) {
             priority--;
         }
         return priority;
     }
 
     /** The lowest ready element without a key at or above a sequence, among those of one priority; {@link #NONE} if there is none. */
-    private static long sharedFrom(QueueState queue, int priority, long sequence) {
-        SequenceSet keyed = queue.fairness().rotation().keyed().get(priority);
+    private static long sharedFrom(ReadOnlyQueue queue, int priority, long sequence) {
+        SequenceSet keyed = Fairness.of(queue).rotation().keyed().get(priority);
         long next = queue.readyWithPriority(priority, sequence);
         for (int steps = 0; next != NONE && keyed.contains(next); steps++) {
             if (steps == MAX_STEPS) {
@@ -89,7 +89,7 @@ public final class Turns {
     }
 
     /** The same element by its zero-based position. */
-    private static long sharedAt(QueueState queue, int priority, long position) {
+    private static long sharedAt(ReadOnlyQueue queue, int priority, long position) {
         long low = 0;
         long high = queue.tail();
         while (low < high) { // finds the highest sequence with at most that many below it
@@ -103,8 +103,8 @@ public final class Turns {
         return low == queue.tail() ? NONE : low;
     }
 
-    private static long sharedBelow(QueueState queue, int priority, long sequence) {
-        return queue.readyBelow(priority, sequence)
-                - queue.fairness().rotation().keyed().get(priority).countBelow(sequence);
+    private static long sharedBelow(ReadOnlyQueue queue, int priority, long sequence) {
+        return QueueState.of(queue).readyBelow(priority, sequence)
+                - Fairness.of(queue).rotation().keyed().get(priority).countBelow(sequence);
     }
 }

@@ -22,7 +22,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.Owners;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueInternals;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
@@ -203,12 +203,12 @@ public class StateCodecTest {
     private static GridState random(long seed) {
         Samples samples = new Samples(seed);
         int level = samples.below(3);
-        Map<String, QueueState> queues = TreeMap.empty();
+        Map<String, ReadOnlyQueue> queues = TreeMap.empty();
         Map<String, MapState> maps = TreeMap.empty();
         Map<UUID, SessionState> sessions = HashMap.empty();
         Map<UUID, EndedSession> ended = HashMap.empty();
         for (int i = samples.below(4); i > 0; i--) {
-            QueueState queue = queue(samples);
+            ReadOnlyQueue queue = queue(samples);
             queues = queues.put(queue.settings().name(), queue);
             MapState map = map(samples, level == 0 ? 0 : samples.below(level + 1));
             maps = maps.put(map.settings().name(), map);
@@ -245,7 +245,7 @@ public class StateCodecTest {
         return deleted;
     }
 
-    private static QueueState queue(Samples samples) {
+    private static ReadOnlyQueue queue(Samples samples) {
         QueueSettings settings = samples.queueSettings().with(DeliverySettings.UNSET);
         long head = samples.sequence();
         long tail = head + samples.below((int) settings.capacity() + 1);

@@ -34,7 +34,7 @@ class OrderingKeysTest {
     }
 
     private void insert(long sequence) {
-        queue = queue.insert(sequence, DeliveryRecord.offered(0, 0).withOrderingKey(keyOf(sequence)));
+        queue = KeyOrder.insert(queue, sequence, DeliveryRecord.offered(0, 0).withOrderingKey(keyOf(sequence)));
         TreeSet<Long> ofKey = elements.computeIfAbsent(keyOf(sequence), key -> new TreeSet<>());
         if (ofKey.isEmpty()) {
             active.add(sequence);
@@ -43,7 +43,7 @@ class OrderingKeysTest {
     }
 
     private void remove(long sequence) {
-        queue = queue.without(sequence).unblock(0, FeatureLevel.LATEST);
+        queue = KeyOrder.unblock(queue.without(sequence), 0, FeatureLevel.LATEST);
         TreeSet<Long> ofKey = elements.get(keyOf(sequence));
         ofKey.remove(sequence);
         if (active.remove(sequence) && !ofKey.isEmpty()) {

@@ -11,7 +11,7 @@ public final class QueueInternals {
 
     /** The types that hold parts of a queue's state and are not public. */
     public static final List<Class<?>> TYPES =
-            List.of(DeliveryState.class, DedupKeys.class, DedupKeys.Entry.class, OrderingKeys.class);
+            List.of(DeliveryState.class, Controls.class, ExpiryScan.class, DedupKeys.class, DedupKeys.Entry.class, OrderingKeys.class);
 
     private QueueInternals() {}
 
@@ -22,28 +22,28 @@ public final class QueueInternals {
     }
 
     /** The number of ready runs before the last one. */
-    public static int earlyRuns(QueueState queue) {
-        return queue.deliveries().early().lengths().size();
+    public static int earlyRuns(ReadOnlyQueue queue) {
+        return DeliveryState.of(queue).early().lengths().size();
     }
 
     /** The bytes that count towards the capacity. */
-    public static long bytes(QueueState queue) {
-        return queue.deliveries().sizes().bytes();
+    public static long bytes(ReadOnlyQueue queue) {
+        return DeliveryState.of(queue).sizes().bytes();
     }
 
-    public static long dedupShift(QueueState queue) {
-        return queue.deliveries().dedup().shift();
+    public static long dedupShift(ReadOnlyQueue queue) {
+        return DeliveryState.of(queue).dedup().shift();
     }
 
-    public static long active(QueueState queue, long orderingKey) {
+    public static long active(ReadOnlyQueue queue, long orderingKey) {
         return key(queue, orderingKey).active();
     }
 
-    public static ScatteredSequences blocked(QueueState queue, long orderingKey) {
+    public static ScatteredSequences blocked(ReadOnlyQueue queue, long orderingKey) {
         return key(queue, orderingKey).blocked();
     }
 
-    private static OrderingKeys.Key key(QueueState queue, long orderingKey) {
-        return Objects.requireNonNull(queue.deliveries().ordering().indexed().get(orderingKey));
+    private static OrderingKeys.Key key(ReadOnlyQueue queue, long orderingKey) {
+        return Objects.requireNonNull(DeliveryState.of(queue).ordering().indexed().get(orderingKey));
     }
 }
