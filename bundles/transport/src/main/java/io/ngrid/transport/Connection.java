@@ -8,6 +8,7 @@ import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.transport.Refusal;
+import io.ngrid.transport.wire.AbridgedReplication;
 import io.ngrid.transport.wire.Frame;
 import io.ngrid.transport.wire.FrameDecoder;
 import io.ngrid.transport.wire.FrameException;
@@ -17,6 +18,7 @@ import io.ngrid.transport.wire.PeerUpdate;
 import io.ngrid.transport.wire.Ready;
 import io.ngrid.transport.wire.Refused;
 import io.ngrid.transport.wire.RetainedBodies;
+import io.ngrid.transport.wire.RetainedRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -250,16 +252,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             traffic.received(received.bytes(), System.nanoTime());
         }
         Frame frame = retained.receive(received.frame());
-        if (stage == Stage.OPEN && frame instanceof Frame.Payload payload && isAllowed(payload.message())) {
-            mesh.received(this, payload.message());
-        } else if (stage == Stage.OPEN && !isBulk() && frame instanceof PeerUpdate update) {
-            mesh.onPeerUpdate(update);
-        } else if (stage == Stage.GREETING && frame instanceof Handshake handshake) {
-            onHandshake(handshake);
-        } else if (stage == Stage.AGREED && frame instanceof Ready ready) {
-            mesh.ready(this, ready.decision());
-        } else if (stage != Stage.OPEN && frame instanceof Refused refused) {
-            if (snapshotPeer == null) {
+        switch (frame) {
+case Frame.Payload payload when stage == Stage.OPEN && isAllowed(payload.message()) -> mesh.received(this, payload.message());
+case PeerUpdate update when stage == Stage.OPEN && !isBulk() -> mesh.onPeerUpdate(update);
+case Handshake handshake when stage == Stage.GREETING -> onHandshake(handshake);
+case Ready ready when stage == Stage.AGREED -> mesh.ready(this, ready.decision());
+case Refused refused when stage != Stage.OPEN -> {
+if (snapshotPeer == null) {
                 mesh.refused(
                         source() + " there",
                         new Refusal(
@@ -271,10 +270,11 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                                 refused.reason()));
             }
             close("refused by the other end");
-        } else {
-            throw new FrameException(
+}
+case Frame.Payload _, PeerUpdate _, Handshake _, Ready _, Refused _, RetainedRequest _, AbridgedReplication _ -> throw new FrameException(
                     "a " + frame.getClass().getSimpleName() + " frame is not allowed at stage " + stage);
-        }
+
+}
     }
 
     @Override

@@ -8,12 +8,26 @@ import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.election.ElectionOptions;
 import io.ngrid.spi.election.ElectionView;
 import io.ngrid.spi.election.Role;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
+import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
+import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LeadershipTransfer;
+import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.message.LogEntries;
+import io.ngrid.spi.message.LogFetch;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.spi.message.ReplicationRequest;
+import io.ngrid.spi.message.SnapshotAck;
+import io.ngrid.spi.message.SnapshotChunk;
+import io.ngrid.spi.message.StorageHistories;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -74,73 +88,67 @@ public final class ElectionCore implements Election {
      * next tick.
      */
     private boolean dispatch(ElectionEvent event) {
-        if (event instanceof ElectionEvent.LogChanged log) {
-            state.setLastPosition(log.last());
-            state.setCommitIndex(log.commitIndex());
-            heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
-            return state.leaderTracker.leader() == null;
-        }
-        if (event instanceof ElectionEvent.StateHashed hashed) {
-            heartbeats.stateHashed(hashed.hash());
-            return false;
-        }
-        if (event instanceof ElectionEvent.LeaderSeen leader) {
-            return leaderSeen(leader.from().node(), leader.epoch());
-        }
-        if (event instanceof ElectionEvent.EpochSeen seen) {
-            return epochSeen(seen.epoch());
-        }
-        if (event instanceof ElectionEvent.RoundRequested) {
-            heartbeats.startRound();
-            return false;
-        }
-        if (event instanceof ElectionEvent.Received received) {
-            received(received.from(), received.message());
-        } else if (event instanceof ElectionEvent.Contact contact) {
-            contact(contact.from());
-        } else if (event instanceof ElectionEvent.Connected connected) {
-            connected(connected.peer());
-        } else if (event instanceof ElectionEvent.Disconnected disconnected) {
-            disconnected(disconnected.peer());
-        } else if (event instanceof ElectionEvent.Configured configured) {
-            state.configure(configured.configuration());
-            campaign.onConfigurationChanged();
-        } else if (event instanceof ElectionEvent.FetchEnded ended) {
-            fetcher.ended(ended.number(), ended.appended());
-        } else if (event instanceof ElectionEvent.CaughtUp caughtUp) {
-            transfers.onCaughtUp(caughtUp.voter());
-        } else if (event instanceof ElectionEvent.TransferRequested asked) {
-            transfers.onRequested(asked.to());
-        } else if (event instanceof ElectionEvent.Closing) {
-            transfers.closing();
-        } else if (event instanceof ElectionEvent.DiskChanged disk) {
-            state.diskChanged(disk.full(), disk.hangs(), disk.saturated());
-        } else if (event instanceof ElectionEvent.Degraded failed) {
-            state.setLastPosition(failed.last());
-            degraded();
-        }
-        return true;
-    }
+switch (event) {
+case ElectionEvent.LogChanged log -> {
+state.setLastPosition(log.last());
+state.setCommitIndex(log.commitIndex());
+heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
+return state.leaderTracker.leader() == null;
+}
+case ElectionEvent.StateHashed hashed -> {
+heartbeats.stateHashed(hashed.hash());
+return false;
+}
+case ElectionEvent.LeaderSeen leader -> {
+return leaderSeen(leader.from().node(), leader.epoch());
+}
+case ElectionEvent.EpochSeen seen -> {
+return epochSeen(seen.epoch());
+}
+case ElectionEvent.RoundRequested _ -> {
+heartbeats.startRound();
+return false;
+}
+case ElectionEvent.Tick _ -> {}
+case ElectionEvent.Received received -> received(received.from(), received.message());
+case ElectionEvent.Contact contact -> contact(contact.from());
+case ElectionEvent.Connected connected -> connected(connected.peer());
+case ElectionEvent.Disconnected disconnected -> disconnected(disconnected.peer());
+case ElectionEvent.Configured configured -> {
+state.configure(configured.configuration());
+campaign.onConfigurationChanged();
+}
+case ElectionEvent.FetchEnded ended -> fetcher.ended(ended.number(), ended.appended());
+case ElectionEvent.CaughtUp caughtUp -> transfers.onCaughtUp(caughtUp.voter());
+case ElectionEvent.TransferRequested asked -> transfers.onRequested(asked.to());
+case ElectionEvent.Closing _ -> transfers.closing();
+case ElectionEvent.DiskChanged disk -> state.diskChanged(disk.full(), disk.hangs(), disk.saturated());
+case ElectionEvent.Degraded failed -> {
+state.setLastPosition(failed.last());
+degraded();
+}
+}
+return true;
+}
 
     private void received(Member from, Message message) {
-        if (message instanceof Heartbeat heartbeat) {
-            heartbeat(from, heartbeat);
-        } else if (message instanceof ElectionRequest request) {
-            voteHandler.onRequest(from, request);
-        } else if (message instanceof ElectionResponse response) {
-            epochSeen(response.epoch());
+        switch (message) {
+case Heartbeat heartbeat -> heartbeat(from, heartbeat);
+case ElectionRequest request -> voteHandler.onRequest(from, request);
+case ElectionResponse response -> {
+epochSeen(response.epoch());
             campaign.onResponse(from, response);
-        } else if (message instanceof LogEntries entries) {
-            fetcher.onResponse(from, entries);
-        } else if (message instanceof LeadershipTransfer transfer) {
-            if (transfer.declined()) {
+}
+case LogEntries entries -> fetcher.onResponse(from, entries);
+case LeadershipTransfer transfer -> {
+if (transfer.declined()) {
                 transfers.declined(from, transfer);
             } else {
                 campaign.onTransferRequest(from, transfer);
             }
-        } else {
-            throw new IllegalStateException("not an election message: " + message.getClass());
-        }
+}
+case LogFetch _, ReplicationRequest _, ReplicationAck _, SnapshotChunk _, SnapshotAck _, BodyRequest _, BodyResponse _, ClientRequest _, ClientResponse _, FormationNotice _, StorageHistories _, ClockReport _, LearnerNotice _, ManagementMessage _ -> throw new IllegalStateException("not an election message: " + message.getClass());
+}
     }
 
     private void heartbeat(Member from, Heartbeat heartbeat) {

@@ -132,22 +132,25 @@ final class BatchFlusher {
         long bytes = 0;
         boolean truncated = false;
         for (LogChange change : changes) {
-            if (change instanceof LogChange.Append append) {
-                for (Slot slot : append.slots()) {
+            switch (change) {
+case LogChange.Append append -> {
+for (Slot slot : append.slots()) {
                     pending.add(new PendingEntry(append.ticket(), slot));
                     bytes += slot.entry.size();
                 }
                 ticket = Math.max(ticket, append.ticket());
-            } else if (change instanceof LogChange.Truncate truncation) {
-                pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
+}
+case LogChange.Truncate truncation -> {
+pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
                 if (truncation.fromIndex() <= writer.lastIndex()) {
                     truncate(truncation);
                     truncated = true;
                 }
                 ticket = truncation.ticket();
-            } else if (change instanceof LogChange.Compact compact) {
-                firstKept = compact.firstIndex();
-            }
+}
+case LogChange.Compact compact -> firstKept = compact.firstIndex();
+
+}
         }
         long droppedBytes = bytes - size(pending);
         stalled = false;

@@ -70,24 +70,27 @@ public final class FormationCore implements Formation {
     @Override
     public List<FormationEffect> handle(FormationEvent event, long nowNanos) {
         List<FormationEffect> out = new ArrayList<>();
-        if (event instanceof FormationEvent.Connected connected) {
-            clearExclusionBy(connected.peer().info().id(), nowNanos);
+        switch (event) {
+case FormationEvent.Connected connected -> {
+clearExclusionBy(connected.peer().info().id(), nowNanos);
             peers.connected(connected.peer());
             greet(connected.peer(), out);
-        } else if (event instanceof FormationEvent.Disconnected disconnected) {
-            peers.disconnected(disconnected.peer());
+}
+case FormationEvent.Disconnected disconnected -> {
+peers.disconnected(disconnected.peer());
             if (exclusion != null && disconnected.peer().equals(exclusion.by)) {
                 clearExclusionBy(disconnected.peer().node(), nowNanos);
             }
-        } else if (event instanceof FormationEvent.Resolved resolved) {
-            if (list.resolved(resolved.address(), resolved.member(), resolved.kind())) {
+}
+case FormationEvent.Resolved resolved -> {
+if (list.resolved(resolved.address(), resolved.member(), resolved.kind())) {
                 nextNanos = nowNanos;
             }
-        } else if (event instanceof FormationEvent.Received received) {
-            received(received.from(), received.notice(), out);
-        } else if (event instanceof FormationEvent.Admits now) {
-            admissionLevel = now.level();
-        }
+}
+case FormationEvent.Received received -> received(received.from(), received.notice(), out);
+case FormationEvent.Admits now -> admissionLevel = now.level();
+case FormationEvent.Tick _ -> {}
+}
         if (options.restore() != null) {
             FormationEffect decision = decideRestore();
             if (decision != null) {

@@ -372,7 +372,7 @@ public final class Mutants {
                             "an iterator skips an element",
                             STATE + "QueryEvaluator.java",
                             "queue.readyFrom(sequence, Math.min(",
-                            "queue.readyFrom(sequence > queue.head() && queue.size() % 4 == 3 ? sequence + 1 : sequence, Math.min(")
+                            "queue.readyFrom(sequence > io.ngrid.node.state.queue.QueueState.of(queue).head() && queue.size() % 4 == 3 ? sequence + 1 : sequence, Math.min(")
                     .and(STATE + "queue/QueueState.java", "long head() {", "public long head() {"),
             Mutant.of(
                     "37",
@@ -507,7 +507,7 @@ public final class Mutants {
             Mutant.of(
                     "70",
                     "elements expire after half of their time to live",
-                    STATE + "queue/QueueState.java",
+                    STATE + "queue/QueueTimes.java",
                     "Deadlines.roundUp(start + ttl)",
                     "Deadlines.roundUp(start + ttl / 2)"),
             Mutant.of(
@@ -562,7 +562,7 @@ public final class Mutants {
                     "79",
                     "a pause is left out of the checkpoint",
                     STATE + "queue/QueueCodec.java",
-                    "block.bool(deliveries.paused());",
+                    "block.bool(queue.isPaused());",
                     "block.bool(false);"),
             Mutant.of(
                     "80",
@@ -598,7 +598,7 @@ public final class Mutants {
                     "85",
                     "a redriven dead letter follows the next element of its key",
                     STATE + "Execution.java",
-                    "queue.yieldToRedriven(record.orderingKey())",
+                    "KeyOrder.yieldToRedriven(queue, record.orderingKey())",
                     "queue"),
             Mutant.of(
                     "86",
@@ -616,7 +616,7 @@ public final class Mutants {
                     "305",
                     "a declared TTL expires the backlog",
                     STATE + "DataLoss.java",
-                    "queue.wouldExpire(ttl.toNanos(), execution.now())",
+                    "QueueTimes.wouldExpire(queue, ttl.toNanos(), execution.now())",
                     "false"),
             Mutant.of(
                     "306",
@@ -685,7 +685,7 @@ public final class Mutants {
                     "154",
                     "the later deliveries of a key stay valid when an element is returned",
                     STATE + "DeliveryExecution.java",
-                    "leased.withoutFollowers(sequence, record)",
+                    "KeyOrder.withoutFollowers(leased, sequence, record)",
                     "leased"),
             Mutant.of(
                     "155",
@@ -717,7 +717,7 @@ public final class Mutants {
                     STATE + "Execution.java",
                     "Outcome outcome = session.deduplicate(sequence);",
                     "Outcome outcome = session.deduplicate(sequence);"
-                            + " if (outcome instanceof Outcome.Executed && action instanceof MapAction.Add) action.execute(this);"),
+                            + " if (outcome instanceof Outcome.Executed && action instanceof MapAction.Add) run(action);"),
             Mutant.of(
                     "171",
                     "a stale renewal extends the value of another writer",
@@ -792,7 +792,7 @@ public final class Mutants {
                     "Outcome outcome = session.deduplicate(sequence);",
                     "Outcome outcome = session.deduplicate(sequence); if (outcome instanceof Outcome.Executed"
                             + " && action instanceof io.ngrid.node.command.CompositeAction.Atomically step && !step.steps().isEmpty()"
-                            + " && step.steps().get(0) instanceof DeliveryAction.Ack) return new Outcome.Executed(action.execute(this));"),
+                            + " && step.steps().get(0) instanceof DeliveryAction.Ack) return new Outcome.Executed(run(action));"),
             Mutant.of(
                     "100",
                     "the reason of a removed dead letter stays on disk",

@@ -271,37 +271,42 @@ public final class AtomicSteps {
         }
 
         private Action step(AtomicPart part) {
-            if (part instanceof AtomicPart.Ack ack) {
-                DeliveryId id = ack.delivery();
-                return new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
-            } else if (part instanceof AtomicPart.Offer offer) {
-                names.add(offer.queue());
+            return switch (part) {
+case AtomicPart.Ack ack -> {
+DeliveryId id = ack.delivery();
+                yield new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
+}
+case AtomicPart.Offer offer -> {
+names.add(offer.queue());
                 List<byte[]> bodies = List.of(Envelope.plain(offer.element()));
-                return offer.delay().isZero()
+                yield offer.delay().isZero()
                         ? new QueueAction.Offer(offer.queue(), bodies)
                         : new QueueAction.OfferDelayed(offer.queue(), bodies, DurationLimits.delay(offer.delay()));
-            } else if (part instanceof AtomicPart.Put put) {
-                names.add(put.map());
-                return new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
-            } else if (part instanceof AtomicPart.OfferWithOptions offer) {
-                names.add(offer.queue());
+}
+case AtomicPart.Put put -> {
+names.add(put.map());
+                yield new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
+}
+case AtomicPart.OfferWithOptions offer -> {
+names.add(offer.queue());
                 QueueAction.OfferWith action = OptionActions.offer(offer.queue(), offer.element(), offer.options());
-                return offer.options().isDuplicateOmitted() && action.dedupKey() != null
+                yield offer.options().isDuplicateOmitted() && action.dedupKey() != null
                         ? action.withDuplicateOmitted()
                         : action;
-            } else if (part instanceof AtomicPart.PutWithExpiry expiring) {
-                return OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
-            } else if (part instanceof AtomicPart.Add add) {
-                names.add(add.map());
-                return OptionActions.add(add);
-            } else if (part instanceof AtomicPart.Holding holding) {
-                return new LockAction.Check(holding.lock(), holding.token());
-            } else if (part instanceof AtomicPart.Remove remove) {
-                names.add(remove.map());
-                return new MapAction.Remove(remove.map(), remove.key(), null);
-            }
-            throw new IllegalStateException("unknown part: " + part);
-        }
+}
+case AtomicPart.PutWithExpiry expiring -> OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
+case AtomicPart.Add add -> {
+names.add(add.map());
+                yield OptionActions.add(add);
+}
+case AtomicPart.Holding holding -> new LockAction.Check(holding.lock(), holding.token());
+case AtomicPart.Remove remove -> {
+names.add(remove.map());
+                yield new MapAction.Remove(remove.map(), remove.key(), null);
+}
+case AtomicPart.Expect _ -> throw new IllegalStateException("a condition is not a step: " + part);
+};
+}
 
         /** A step that repeats a deduplication key would always be a duplicate, and a worker would acknowledge its element without any output. */
         void rejectRepeatedKeys() {

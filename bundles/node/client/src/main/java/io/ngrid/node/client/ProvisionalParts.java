@@ -111,21 +111,15 @@ public final class ProvisionalParts {
     }
 
     private static AtomicPart mapBytes(AtomicPart part, UnaryOperator<byte[]> map) {
-        if (part instanceof AtomicPart.Offer offer) {
-            return new AtomicPart.Offer(offer.queue(), map.apply(offer.element()), offer.delay());
-        } else if (part instanceof AtomicPart.OfferWithOptions offer) {
-            return new AtomicPart.OfferWithOptions(offer.queue(), map.apply(offer.element()), offer.options());
-        } else if (part instanceof AtomicPart.Put put) {
-            return new AtomicPart.Put(put.map(), map.apply(put.key()), map.apply(put.value()));
-        } else if (part instanceof AtomicPart.PutWithExpiry expiring) {
-            return new AtomicPart.PutWithExpiry((AtomicPart.Put) mapBytes(expiring.put(), map), expiring.expiry());
-        } else if (part instanceof AtomicPart.Remove remove) {
-            return new AtomicPart.Remove(remove.map(), map.apply(remove.key()));
-        } else if (part instanceof AtomicPart.Expect expect) {
-            return new AtomicPart.Expect(expect.map(), map.apply(expect.key()), expect.version());
-        } else if (part instanceof AtomicPart.Add add) {
-            return new AtomicPart.Add(add.map(), map.apply(add.key()), add.delta(), add.expiry());
-        }
-        return part;
-    }
+        return switch (part) {
+case AtomicPart.Offer offer -> new AtomicPart.Offer(offer.queue(), map.apply(offer.element()), offer.delay());
+case AtomicPart.OfferWithOptions offer -> new AtomicPart.OfferWithOptions(offer.queue(), map.apply(offer.element()), offer.options());
+case AtomicPart.Put put -> new AtomicPart.Put(put.map(), map.apply(put.key()), map.apply(put.value()));
+case AtomicPart.PutWithExpiry expiring -> new AtomicPart.PutWithExpiry((AtomicPart.Put) mapBytes(expiring.put(), map), expiring.expiry());
+case AtomicPart.Remove remove -> new AtomicPart.Remove(remove.map(), map.apply(remove.key()));
+case AtomicPart.Expect expect -> new AtomicPart.Expect(expect.map(), map.apply(expect.key()), expect.version());
+case AtomicPart.Add add -> new AtomicPart.Add(add.map(), map.apply(add.key()), add.delta(), add.expiry());
+case AtomicPart.Ack _, AtomicPart.Holding _ -> part;
+};
+}
 }

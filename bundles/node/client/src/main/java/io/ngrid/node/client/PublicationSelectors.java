@@ -7,7 +7,14 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.callback.OutOfMemory;
@@ -201,20 +208,16 @@ public final class PublicationSelectors {
     }
 
     private static @Nullable QueueSettings withSelector(Action action) {
-        QueueSettings queue = null;
-        if (action instanceof CatalogAction.DefineQueue define) {
-            queue = define.settings();
-        } else if (action instanceof CatalogAction.CreateQueue create) {
-            queue = create.settings();
-        } else if (action instanceof CatalogAction.CreateSubscription create) {
-            queue = create.settings();
-        } else if (action instanceof DeclarationAction.DeclareQueue declare) {
-            queue = declare.settings();
-        } else if (action instanceof CatalogAction.CreateTemporary create) {
-            queue = create.settings();
-        }
-        return queue != null && selector(queue) != null ? queue : null;
-    }
+QueueSettings queue = switch (action) {
+case CatalogAction.DefineQueue define -> define.settings();
+case CatalogAction.CreateQueue create -> create.settings();
+case CatalogAction.CreateSubscription create -> create.settings();
+case CatalogAction.CreateTemporary create -> create.settings();
+case DeclarationAction.DeclareQueue declare -> declare.settings();
+case DeliveryAction _, QueueAction _, CompositeAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> null;
+};
+return queue != null && selector(queue) != null ? queue : null;
+}
 
     private static @Nullable String selector(QueueSettings queue) {
         HeaderFilter filter = queue.deliveries().filter();

@@ -4,9 +4,16 @@ import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
@@ -109,41 +116,37 @@ final class TraceHeaders {
     }
 
     private static Stream<Slice> bodies(QueueAction.Adding offer) {
-        if (offer instanceof QueueAction.Offer plain) {
-            return plain.bodies().stream().map(Slice::of);
-        } else if (offer instanceof QueueAction.OfferDelayed delayed) {
-            return delayed.bodies().stream().map(Slice::of);
-        }
-        return Stream.of(((QueueAction.OfferWith) offer).element());
-    }
+        return switch (offer) {
+case QueueAction.Offer plain -> plain.bodies().stream().map(Slice::of);
+case QueueAction.OfferDelayed delayed -> delayed.bodies().stream().map(Slice::of);
+case QueueAction.OfferWith with -> Stream.of(with.element());
+};
+}
 
     /** @param change takes the destination and a body */
     private static Action map(Action action, BiFunction<String, Slice, Slice> change) {
-        if (action instanceof CompositeAction.Idempotent once) {
-            return new CompositeAction.Idempotent(once.producer(), once.sequence(), map(once.action(), change));
-        } else if (action instanceof CompositeAction.Atomically step) {
-            return new CompositeAction.Atomically(
+        return switch (action) {
+case CompositeAction.Idempotent once -> new CompositeAction.Idempotent(once.producer(), once.sequence(), map(once.action(), change));
+case CompositeAction.Atomically step -> new CompositeAction.Atomically(
                     step.conditions(),
                     step.steps().stream().map(part -> map(part, change)).toList());
-        } else if (action instanceof CompositeAction.OfferEach each) {
-            return new CompositeAction.OfferEach(each.offers().stream()
+case CompositeAction.OfferEach each -> new CompositeAction.OfferEach(each.offers().stream()
                     .map(offer -> (QueueAction.OfferWith) map(offer, change))
                     .toList());
-        } else if (action instanceof QueueAction.Offer offer) {
-            return new QueueAction.Offer(offer.queue(), mapBodies(offer, change));
-        } else if (action instanceof QueueAction.OfferDelayed offer) {
-            return new QueueAction.OfferDelayed(offer.queue(), mapBodies(offer, change), offer.delayNanos());
-        } else if (action instanceof QueueAction.OfferWith offer) {
-            return new QueueAction.OfferWith(
+case QueueAction.Offer offer -> new QueueAction.Offer(offer.queue(), mapBodies(offer, change));
+case QueueAction.OfferDelayed offer -> new QueueAction.OfferDelayed(offer.queue(), mapBodies(offer, change), offer.delayNanos());
+case QueueAction.OfferWith offer -> new QueueAction.OfferWith(
                     offer.queue(),
                     change.apply(offer.queue(), offer.element()),
                     offer.dedupKey(),
                     offer.delayNanos(),
                     offer.duplicateOmitted(),
                     offer.unmatched());
-        }
-        return action;
-    }
+case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> action;
+case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> action;
+case DeliveryAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> action;
+};
+}
 
     private static List<byte[]> mapBodies(QueueAction.Adding offer, BiFunction<String, Slice, Slice> change) {
         return bodies(offer)

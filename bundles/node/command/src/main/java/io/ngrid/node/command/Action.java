@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replicated operation.
  *
- * <p>To add one, declare its record and a {@code Handler} method in the interface of its family, and add an {@link Opcode}. The
- * compiler then requires the decoder in {@link ActionCodec} and the handler's implementation in the state machine. The methods
+ * <p>To add one, declare its record in the interface of its family, and add an {@link Opcode}. The
+ * compiler then requires the decoder in {@link ActionCodec} and a case in the state machine. The methods
  * that limits depend on deliberately have no default.
  */
 public sealed interface Action
@@ -28,27 +28,6 @@ public sealed interface Action
     /** Maximum total size of the elements, keys and values in one action. */
     int MAX_BYTES = 8 << 20;
 
-    /** Provides the handler for each family of actions. Implemented by the state machine. */
-    interface Executor {
-        CatalogAction.Handler catalog();
-
-        DeclarationAction.Handler declarations();
-
-        QueueAction.Handler queues();
-
-        DeliveryAction.Handler deliveries();
-
-        ElementAction.Handler elements();
-
-        LockAction.Handler locks();
-
-        MapAction.Handler maps();
-
-        OwnerAction.Handler owners();
-
-        CompositeAction.Handler composites();
-    }
-
     Opcode opcode();
 
     /** Total size of the elements, keys and values that this action carries. */
@@ -59,9 +38,6 @@ public sealed interface Action
 
     /** Writes the fields that follow the opcode, in the order in which {@link ActionCodec} reads them. */
     void encodeFields(ByteWriter out);
-
-    /** Dispatches to the handler method for this action. */
-    Result execute(Executor executor);
 
     default void encode(ByteWriter out) {
         out.u8(opcode().code);

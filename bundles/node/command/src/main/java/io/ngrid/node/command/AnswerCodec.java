@@ -19,44 +19,53 @@ public final class AnswerCodec {
     private AnswerCodec() {}
 
     public static void write(ByteWriter out, Answer answer) {
-        if (answer instanceof Answer.Count count) {
-            out.u8(COUNT);
+        switch (answer) {
+case Answer.Count count -> {
+out.u8(COUNT);
             out.varint(count.value());
-        } else if (answer instanceof Answer.Elements elements) {
-            out.u8(ELEMENTS);
+}
+case Answer.Elements elements -> {
+out.u8(ELEMENTS);
             out.varint(elements.queue());
             out.longs(elements.sequences());
-        } else if (answer instanceof Answer.Queue queue) {
-            out.u8(SettingsCodec.isExtended(queue.settings()) ? QUEUE_WITH_DELIVERIES : QUEUE);
+}
+case Answer.Queue queue -> {
+out.u8(SettingsCodec.isExtended(queue.settings()) ? QUEUE_WITH_DELIVERIES : QUEUE);
             SettingsCodec.writeCompact(out, queue.settings());
             out.varint(queue.size());
-        } else if (answer instanceof Answer.Value value) {
-            out.u8(VALUE);
+}
+case Answer.Value value -> {
+out.u8(VALUE);
             out.optionalBytes(value.value());
             out.varint(value.version());
-        } else if (answer instanceof Answer.Page page) {
-            out.u8(PAGE);
+}
+case Answer.Page page -> {
+out.u8(PAGE);
             out.arrays(page.keys());
             out.arrays(page.values());
             out.longs(page.versions());
-        } else if (answer instanceof Answer.Deliveries deliveries) {
-            out.u8(DELIVERIES);
+}
+case Answer.Deliveries deliveries -> {
+out.u8(DELIVERIES);
             write(out, deliveries);
-        } else if (answer instanceof Answer.DeadLetters letters) {
-            out.u8(LETTERS);
+}
+case Answer.DeadLetters letters -> {
+out.u8(LETTERS);
             write(out, letters);
-        } else if (answer instanceof Answer.Listing listing) {
-            boolean detailed =
+}
+case Answer.Listing listing -> {
+boolean detailed =
                     listing.items().stream().anyMatch(item -> !item.lastError().isEmpty() || item.blockedBy() != 0);
             out.u8(detailed ? DETAILED_LISTING : LISTING);
             write(out, listing, detailed);
-        } else if (answer instanceof Answer.Failed failed) {
-            out.u8(FAILED);
+}
+case Answer.Failed failed -> {
+out.u8(FAILED);
             out.u8(failed.reason().code());
             out.message(failed.message());
-        } else {
-            throw new IllegalStateException("no encoding for " + answer.getClass());
-        }
+}
+
+}
     }
 
     private static void write(ByteWriter out, Answer.Deliveries deliveries) {

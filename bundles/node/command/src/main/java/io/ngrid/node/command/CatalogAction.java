@@ -8,7 +8,6 @@ import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Settings;
 import java.util.List;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Actions that create, change and delete queues and maps. */
@@ -46,11 +45,6 @@ public sealed interface CatalogAction extends Action {
         public void encodeFields(ByteWriter out) {
             SettingsCodec.writeCompact(out, settings);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     /**
@@ -81,11 +75,6 @@ public sealed interface CatalogAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             SettingsCodec.writeCompact(out, settings);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
         }
     }
 
@@ -125,11 +114,6 @@ public sealed interface CatalogAction extends Action {
             SettingsCodec.writeCompact(out, settings);
             out.bool(exists);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     /**
@@ -163,11 +147,6 @@ public sealed interface CatalogAction extends Action {
             SettingsCodec.writeCompact(out, settings);
             out.bool(exists);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     /**
@@ -199,11 +178,6 @@ public sealed interface CatalogAction extends Action {
             out.string(deadLetters);
             out.bool(force);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     /**
@@ -231,11 +205,6 @@ public sealed interface CatalogAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(map);
             out.bool(force);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
         }
     }
 
@@ -274,11 +243,6 @@ public sealed interface CatalogAction extends Action {
             SettingsCodec.writeExtended(out, settings);
             out.varint(leaseNanos);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     /** Extends the leases of those temporary queues that still exist [Q37]. Returns their number as a {@link Result.Count}. */
@@ -302,11 +266,6 @@ public sealed interface CatalogAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.strings(queues);
             out.varint(leaseNanos);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
         }
     }
 
@@ -350,11 +309,6 @@ public sealed interface CatalogAction extends Action {
                 SettingsCodec.write(out, provenance);
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     /**
@@ -384,11 +338,6 @@ public sealed interface CatalogAction extends Action {
             out.string(queue);
             out.varint(created);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
-        }
     }
 
     private static int levelOf(QueueSettings settings) {
@@ -399,30 +348,5 @@ public sealed interface CatalogAction extends Action {
                         && (Names.isTopic(settings.name()) || Names.isTemporary(settings.name()))
                 ? ReplayLevels.TOPICS
                 : level;
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(RestoreAction.RaiseNumbers action);
-
-        Result execute(CreateQueue action);
-
-        Result execute(CreateMap action);
-
-        Result execute(DefineQueue action);
-
-        Result execute(DefineMap action);
-
-        Result execute(DeleteQueue action);
-
-        Result execute(DeleteMap action);
-
-        Result execute(CreateTemporary action);
-
-        Result execute(RenewTemporary action);
-
-        Result execute(CreateSubscription action);
-
-        Result execute(DeleteSubscription action);
     }
 }

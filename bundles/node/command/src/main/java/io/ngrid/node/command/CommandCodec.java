@@ -49,16 +49,18 @@ public final class CommandCodec {
 
     private static void write(ByteWriter out, Command command) {
         out.u8(VERSION);
-        if (command instanceof Command.Execute execute) {
-            out.u8(EXECUTE);
+        switch (command) {
+case Command.Execute execute -> {
+out.u8(EXECUTE);
             out.uuid(execute.session());
             out.varint(execute.sequence());
             out.varint(execute.floor());
             out.longs(execute.closed());
             out.longs(execute.readEmpty());
             execute.action().encode(out);
-        } else if (command instanceof Command.Batch batch) {
-            out.u8(BATCH);
+}
+case Command.Batch batch -> {
+out.u8(BATCH);
             out.uuid(batch.session());
             out.varint(batch.first());
             out.varint(batch.floor());
@@ -66,37 +68,45 @@ public final class CommandCodec {
             out.longs(batch.readEmpty());
             out.varint(batch.steps().size());
             batch.steps().forEach(step -> write(out, step));
-        } else if (command instanceof Command.OpenSession open) {
-            out.u8(OPEN_SESSION);
+}
+case Command.OpenSession open -> {
+out.u8(OPEN_SESSION);
             out.uuid(open.session());
             SettingsCodec.write(out, open.owner());
             out.varint(open.start());
-        } else if (command instanceof Command.CloseSession close) {
-            out.u8(CLOSE_SESSION);
+}
+case Command.CloseSession close -> {
+out.u8(CLOSE_SESSION);
             out.uuid(close.session());
-        } else if (command instanceof Command.DropElements drop) {
-            out.u8(DROP_ELEMENTS);
+}
+case Command.DropElements drop -> {
+out.u8(DROP_ELEMENTS);
             out.string(drop.queue());
-        } else if (command instanceof Command.MarkDamaged mark) {
-            out.u8(MARK_DAMAGED);
+}
+case Command.MarkDamaged mark -> {
+out.u8(MARK_DAMAGED);
             out.string(mark.queue());
             out.varint(mark.created());
             out.longs(mark.sequences());
             out.bool(mark.damaged());
-        } else {
-            throw new IllegalStateException("no encoding for " + command.getClass());
-        }
+}
+
+}
     }
 
     private static void write(ByteWriter out, Command.Step step) {
-        if (step instanceof Command.Offers offers) {
-            out.u8(OFFERS);
+        switch (step) {
+case Command.Offers offers -> {
+out.u8(OFFERS);
             out.string(offers.queue());
             out.elements(offers.elements());
-        } else {
-            out.u8(SINGLE);
-            ((Command.Single) step).action().encode(out);
-        }
+}
+case Command.Single single -> {
+out.u8(SINGLE);
+            single.action().encode(out);
+}
+
+}
     }
 
     /**
@@ -106,35 +116,37 @@ public final class CommandCodec {
      *     older releases
      */
     public static Command decode(byte[] payload, int level) {
-        Command command = decode(payload);
-        if (command instanceof Command.Execute execute) {
-            check(execute.action(), level);
-        } else if (command instanceof Command.Batch && level < ReplayLevels.BATCHES) {
-            throw new IllegalArgumentException(
-                    "a batch needs feature level " + ReplayLevels.BATCHES + ", the cluster has " + level);
-        } else if (isShared(payload) && level < ReplayLevels.SHARED_BATCHES) {
-            throw new IllegalArgumentException(
-                    "a shared batch needs feature level " + ReplayLevels.SHARED_BATCHES + ", the cluster has " + level);
-        } else if (command instanceof Command.Batch batch
-                && batch.isExclusive()
-                && level < ReplayLevels.SHARED_WRITES) {
-            throw new IllegalArgumentException("this action cannot be batched below feature level "
-                    + ReplayLevels.SHARED_WRITES + ", the cluster has " + level);
-        } else if (command instanceof Command.MarkDamaged && level < ReplayLevels.DAMAGED_ELEMENTS) {
-            throw new IllegalArgumentException("damaged elements need feature level " + ReplayLevels.DAMAGED_ELEMENTS
-                    + ", the cluster has " + level);
-        } else if (command instanceof Command.DropElements && level < ReplayLevels.TOPICS) {
-            throw new IllegalArgumentException(
-                    "temporary queues need feature level " + ReplayLevels.TOPICS + ", the cluster has " + level);
-        } else if (command instanceof Command.Batch batch) {
-            for (Command.Step step : batch.steps()) {
-                if (step instanceof Command.Single single) {
-                    check(single.action(), level);
-                }
-            }
-        }
-        return command;
-    }
+Command command = decode(payload);
+switch (command) {
+case Command.Batch batch -> check(batch, isShared(payload), level);
+case Command.Execute execute -> check(execute.action(), level);
+case Command.MarkDamaged _ -> requireLevel("damaged elements need", ReplayLevels.DAMAGED_ELEMENTS, level);
+case Command.DropElements _ -> requireLevel("temporary queues need", ReplayLevels.TOPICS, level);
+case Command.OpenSession _, Command.CloseSession _ -> {}
+}
+return command;
+}
+
+private static void check(Command.Batch batch, boolean shared, int level) {
+requireLevel("a batch needs", ReplayLevels.BATCHES, level);
+if (shared) {
+requireLevel("a shared batch needs", ReplayLevels.SHARED_BATCHES, level);
+}
+if (batch.isExclusive()) {
+requireLevel("this action cannot be batched below", ReplayLevels.SHARED_WRITES, level);
+}
+for (Command.Step step : batch.steps()) {
+if (step instanceof Command.Single single) {
+check(single.action(), level);
+}
+}
+}
+
+private static void requireLevel(String subject, int needed, int level) {
+if (level < needed) {
+throw new IllegalArgumentException(subject + " feature level " + needed + ", the cluster has " + level);
+}
+}
 
     private static void check(Action action, int level) {
         if (action.level() > level) {

@@ -4,7 +4,6 @@ import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.gateway.Mark;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /** Actions that contain other actions. Their level and footprint include those of their parts. */
 public sealed interface CompositeAction extends Action {
@@ -45,11 +44,6 @@ public sealed interface CompositeAction extends Action {
             out.string(producer);
             out.varint(sequence);
             action.encode(out);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
         }
     }
 
@@ -122,11 +116,6 @@ public sealed interface CompositeAction extends Action {
             out.varint(steps.size());
             steps.forEach(step -> step.encode(out));
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
-        }
     }
 
     /** A part of {@link Atomically}, which is a duplicate if this or a later mark of the stream was committed or fenced [Q46]. */
@@ -150,11 +139,6 @@ public sealed interface CompositeAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.uuid(mark.stream());
             out.varint(mark.sequence());
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
         }
     }
 
@@ -180,11 +164,6 @@ public sealed interface CompositeAction extends Action {
             out.string(queue);
             out.string(codec);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
-        }
     }
 
     /** Keeps a mark from being committed later [Q46]. Returns the position of its {@link Mark.Outcome} as a {@link Result.Count}. */
@@ -208,11 +187,6 @@ public sealed interface CompositeAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.uuid(mark.stream());
             out.varint(mark.sequence());
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
         }
     }
 
@@ -238,30 +212,8 @@ public sealed interface CompositeAction extends Action {
             out.varint(offers.size());
             offers.forEach(offer -> offer.encodeFields(out));
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
-        }
     }
 
     /** Requires a key to have the given version. Version 0 requires it to be absent. */
     record Condition(String map, byte[] key, long version) {}
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(Idempotent action);
-
-        Result execute(Atomically action);
-
-        Result execute(OfferEach action);
-
-        Result execute(RecordMark action);
-
-        Result execute(Fence action);
-
-        Result execute(CheckCodec action);
-
-        Result execute(RestoreAction.MergeProducers action);
-    }
 }

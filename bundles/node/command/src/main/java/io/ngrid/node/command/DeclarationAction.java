@@ -33,11 +33,6 @@ public sealed interface DeclarationAction extends Action {
             SettingsCodec.writeExtended(out, settings);
             declaration.write(out);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.declarations().execute(this);
-        }
     }
 
     /** Declares settings of a map, as {@link DeclareQueue} does for a queue. */
@@ -51,11 +46,6 @@ public sealed interface DeclarationAction extends Action {
         public void encodeFields(ByteWriter out) {
             SettingsCodec.writeExtended(out, settings);
             declaration.write(out);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.declarations().execute(this);
         }
     }
 
@@ -72,19 +62,5 @@ public sealed interface DeclarationAction extends Action {
             out.string(name);
             record.write(out);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.declarations().execute(this);
-        }
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(DeclareQueue action);
-
-        Result execute(DeclareMap action);
-
-        Result execute(Restore action);
     }
 }

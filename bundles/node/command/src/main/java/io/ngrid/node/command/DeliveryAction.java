@@ -111,11 +111,6 @@ public sealed interface DeliveryAction extends Action {
             sequences.forEach(out::varint);
             out.varint(encodedLease());
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
     }
 
     /** Leases up to {@code max} elements that follow valid deliveries in their ordering keys [Q41]. */
@@ -148,11 +143,6 @@ public sealed interface DeliveryAction extends Action {
             held.forEach(delivery -> delivery.encode(out));
             out.varint(max);
             out.varint(encodedLease());
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
         }
     }
 
@@ -196,11 +186,6 @@ public sealed interface DeliveryAction extends Action {
         }
 
         @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
-
-        @Override
         public @Nullable String sourceQueue() {
             return isValid() ? queue : null;
         }
@@ -221,11 +206,6 @@ public sealed interface DeliveryAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             delivery.encode(out);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
         }
     }
 
@@ -267,11 +247,6 @@ public sealed interface DeliveryAction extends Action {
                 out.string(stackTrace);
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
     }
 
     /**
@@ -295,11 +270,6 @@ public sealed interface DeliveryAction extends Action {
         public void encodeFields(ByteWriter out) {
             delivery.encode(out);
             out.varint(delayNanos);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
         }
     }
 
@@ -337,11 +307,6 @@ public sealed interface DeliveryAction extends Action {
             out.u8(cause.code);
             out.varint(delayNanos);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
     }
 
     /**
@@ -364,11 +329,6 @@ public sealed interface DeliveryAction extends Action {
         public void encodeFields(ByteWriter out) {
             delivery.encode(out);
             out.varint(leaseNanos);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
         }
     }
 
@@ -401,11 +361,6 @@ public sealed interface DeliveryAction extends Action {
                 out.string(stackTrace);
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
     }
 
     /**
@@ -436,17 +391,12 @@ public sealed interface DeliveryAction extends Action {
             out.arrays(bodies);
             out.string(reason);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
     }
 
     /** Adds a client's message to the dead letters of a queue, within the queue's shares [Q49]. Returns what {@link AddDeadLetters} does. */
     record SendDeadLetter(String queue, Slice body) implements DeliveryAction {
         /** It is stored, so all releases must use the same text. */
-        private static final String REASON = "a client sent it to the dead-letter queue";
+        public static final String REASON = "a client sent it to the dead-letter queue";
 
         @Override
         public long bytes() {
@@ -467,11 +417,6 @@ public sealed interface DeliveryAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.slice(body);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(new AddDeadLetters(queue, List.of(body.toArray()), REASON));
         }
     }
 
@@ -502,11 +447,6 @@ public sealed interface DeliveryAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(max);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
         }
     }
 
@@ -542,11 +482,6 @@ public sealed interface DeliveryAction extends Action {
             out.varint(from);
             out.varint(cutoff);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.deliveries().execute(this);
-        }
     }
 
     /** Truncates a reason to its stored length. */
@@ -557,32 +492,5 @@ public sealed interface DeliveryAction extends Action {
         }
         int end = Character.isHighSurrogate(text.charAt(MAX_REASON - 1)) ? MAX_REASON - 1 : MAX_REASON;
         return text.substring(0, end);
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(Receive action);
-
-        Result execute(ReceiveChosen action);
-
-        Result execute(ReceiveFollowing action);
-
-        Result execute(Ack action);
-
-        Result execute(Nack action);
-
-        Result execute(Release action);
-
-        Result execute(Abandon action);
-
-        Result execute(Extend action);
-
-        Result execute(Reject action);
-
-        Result execute(AddDeadLetters action);
-
-        Result execute(Redrive action);
-
-        Result execute(RedrivePage action);
     }
 }

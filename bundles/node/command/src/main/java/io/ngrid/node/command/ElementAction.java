@@ -35,11 +35,6 @@ public sealed interface ElementAction extends Action {
             out.string(queue);
             out.varint(sequence);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
-        }
     }
 
     /** Returns a dead letter to its original position. Returns {@link Result.Done}. */
@@ -64,11 +59,6 @@ public sealed interface ElementAction extends Action {
             out.string(queue);
             out.varint(sequence);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
-        }
     }
 
     /** Ends the delay of an element. Returns {@link Result.Done}. */
@@ -92,11 +82,6 @@ public sealed interface ElementAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(sequence);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
         }
     }
 
@@ -129,11 +114,6 @@ public sealed interface ElementAction extends Action {
             out.string(target);
             out.bytes(body);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
-        }
     }
 
     /** Pauses or resumes polls and receives. Returns {@link Result.Done}. */
@@ -158,11 +138,6 @@ public sealed interface ElementAction extends Action {
             out.string(queue);
             out.bool(paused);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
-        }
     }
 
     /** Deletes an element that is neither in flight nor a dead letter. Returns {@link Result.Flag}. */
@@ -186,11 +161,6 @@ public sealed interface ElementAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(sequence);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
         }
     }
 
@@ -262,11 +232,6 @@ public sealed interface ElementAction extends Action {
             }
             out.arrays(bodies);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.elements().execute(this);
-        }
     }
 
     /**
@@ -294,11 +259,6 @@ public sealed interface ElementAction extends Action {
             out.string(queue);
             out.longs(sequences);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return new Result.Failed(Result.Reason.BAD_COMMAND, "there is no result from which to return elements");
-        }
     }
 
     /**
@@ -324,11 +284,6 @@ public sealed interface ElementAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             out.string(queue);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return new Result.Failed(Result.Reason.BAD_COMMAND, "there is no result from which to return elements");
         }
     }
 
@@ -360,28 +315,5 @@ public sealed interface ElementAction extends Action {
             out.varint(created);
             out.longs(sequences);
         }
-
-        /** The state machine has amended the session instead if it has found the poll. */
-        @Override
-        public Result execute(Executor executor) {
-            return new Result.Flag(false);
-        }
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(Cancel action);
-
-        Result execute(Delete action);
-
-        Result execute(Retry action);
-
-        Result execute(DeliverNow action);
-
-        Result execute(Move action);
-
-        Result execute(Pause action);
-
-        Result execute(Bulk action);
     }
 }

@@ -43,11 +43,6 @@ public sealed interface LockAction extends Action {
             out.string(owner);
             out.varint(leaseNanos);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
-        }
     }
 
     /** Extends a lease to the given time from now. Returns {@link Result.Flag}: false if the token no longer holds the lock, or the lock is broken. */
@@ -73,11 +68,6 @@ public sealed interface LockAction extends Action {
             out.varint(token);
             out.varint(leaseNanos);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
-        }
     }
 
     /** Releases a lock. Returns {@link Result.Flag}: false if the token no longer held it. */
@@ -101,11 +91,6 @@ public sealed interface LockAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(lock);
             out.varint(token);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
         }
     }
 
@@ -131,11 +116,6 @@ public sealed interface LockAction extends Action {
             out.string(lock);
             out.varint(token);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
-        }
     }
 
     /** Makes all later tokens greater than a floor. Returns the last token as a {@link Result.Count}. */
@@ -158,11 +138,6 @@ public sealed interface LockAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             out.varint(floor);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
         }
     }
 
@@ -195,11 +170,6 @@ public sealed interface LockAction extends Action {
             out.string(lock);
             out.varint(token);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
-        }
     }
 
     /**
@@ -228,27 +198,5 @@ public sealed interface LockAction extends Action {
             acquire.encodeFields(out);
             out.bool(stays);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.locks().execute(this);
-        }
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(Await action);
-
-        Result execute(Acquire action);
-
-        Result execute(Renew action);
-
-        Result execute(Release action);
-
-        Result execute(Check action);
-
-        Result execute(RaiseTokens action);
-
-        Result execute(Break action);
     }
 }

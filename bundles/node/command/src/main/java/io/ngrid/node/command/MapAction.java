@@ -4,7 +4,6 @@ import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.runtime.EntryLeases.Lease;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Actions that change the entries of a map. */
@@ -55,11 +54,6 @@ public sealed interface MapAction extends Action
             out.u8(ActionCodec.conditionCode(condition));
             out.varint(version);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
     }
 
     /**
@@ -98,11 +92,6 @@ public sealed interface MapAction extends Action
             out.varint(ttlNanos);
             put.encode(out);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
     }
 
     /** Puts several values unconditionally. Keys and values are parallel lists. Returns {@link Result.Done}. */
@@ -127,11 +116,6 @@ public sealed interface MapAction extends Action
             out.string(map);
             out.arrays(keys);
             out.arrays(values);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
         }
     }
 
@@ -166,11 +150,6 @@ public sealed interface MapAction extends Action
                 out.varint(version);
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
     }
 
     /** Removes all entries. Returns {@link Result.Done}. */
@@ -193,11 +172,6 @@ public sealed interface MapAction extends Action
         @Override
         public void encodeFields(ByteWriter out) {
             out.string(map);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
         }
     }
 
@@ -250,11 +224,6 @@ public sealed interface MapAction extends Action
             out.varint(ttlNanos);
             out.bool(keep);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
     }
 
     /**
@@ -295,11 +264,6 @@ public sealed interface MapAction extends Action
             out.varint(ttlNanos);
             out.bool(keep);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
     }
 
     /** Like {@link PutWithTtl}, but returns the new version as a {@link Result.Count}, or 0 if the condition fails [Q52]. */
@@ -328,11 +292,6 @@ public sealed interface MapAction extends Action
         public void encodeFields(ByteWriter out) {
             put.encodeFields(out);
             out.varint(ttlNanos);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
         }
     }
 
@@ -371,33 +330,5 @@ public sealed interface MapAction extends Action
         static List<Lease> readLeases(ByteReader in) {
             return in.list(in.varint(), each -> new Lease(each.bytes(), each.varint(), each.varint()));
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(Add action);
-
-        Result execute(Hold action);
-
-        Result execute(Touch action);
-
-        Result execute(PutWithExpiry action);
-
-        Result execute(Put action);
-
-        Result execute(PutWithTtl action);
-
-        Result execute(PutAll action);
-
-        Result execute(Remove action);
-
-        Result execute(ClearMap action);
-
-        Result execute(RestoreAction.PutEntries action);
     }
 }

@@ -36,11 +36,6 @@ public sealed interface OwnerAction extends MapAction {
             put.encodeFields(out);
             write(out, owner);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.owners().execute(this);
-        }
     }
 
     /** Gives owners new deadlines, and confirms their listed entries. Returns {@link Result.Touched}, whose positions continue through all lists. */
@@ -81,11 +76,6 @@ public sealed interface OwnerAction extends MapAction {
                 MapAction.Touch.write(out, renewal.entries());
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.owners().execute(this);
-        }
     }
 
     /** Ends an owner. The entries that exceed one step are removed by the following log entries. Returns {@link Result.Done}. */
@@ -110,11 +100,6 @@ public sealed interface OwnerAction extends MapAction {
             out.string(map);
             out.uuid(owner);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.owners().execute(this);
-        }
     }
 
     private static void write(ByteWriter out, Owner owner) {
@@ -126,14 +111,5 @@ public sealed interface OwnerAction extends MapAction {
     /** The decoder of an owner. */
     static Owner readOwner(ByteReader in) {
         return new Owner(in.uuid(), in.string(), in.varint());
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(OwnerAction.Hold action);
-
-        Result execute(Renew action);
-
-        Result execute(Release action);
     }
 }

@@ -26,78 +26,96 @@ public final class QueryCodec {
     private QueryCodec() {}
 
     public static void write(ByteWriter out, Query query) {
-        if (query instanceof Query.QueueSize size) {
-            out.u8(QUEUE_SIZE);
+        switch (query) {
+case Query.Get get -> {
+out.u8(GET);
+            out.string(get.map());
+            out.bytes(get.key());
+}
+case Query.QueueSize size -> {
+out.u8(QUEUE_SIZE);
             out.string(size.queue());
-        } else if (query instanceof Query.Browse browse) {
-            out.u8(BROWSE);
+}
+case Query.Browse browse -> {
+out.u8(BROWSE);
             out.string(browse.queue());
             out.varint(browse.offset());
             out.varint(browse.max());
-        } else if (query instanceof Query.BrowseFrom browse) {
-            out.u8(BROWSE_FROM);
+}
+case Query.BrowseFrom browse -> {
+out.u8(BROWSE_FROM);
             out.string(browse.queue());
             out.varint(browse.sequence());
             out.varint(browse.max());
-        } else if (query instanceof Query.BrowseAfter browse) {
-            out.u8(BROWSE_AFTER);
+}
+case Query.BrowseAfter browse -> {
+out.u8(BROWSE_AFTER);
             out.string(browse.queue());
             out.varint(browse.priority());
             out.varint(browse.sequence());
             out.varint(browse.max());
-        } else if (query instanceof Query.Chosen chosen) {
-            out.u8(CHOSEN);
+}
+case Query.Chosen chosen -> {
+out.u8(CHOSEN);
             out.string(chosen.queue());
             out.varint(chosen.created());
             out.varint(chosen.sequences().size());
             chosen.sequences().forEach(out::varint);
-        } else if (query instanceof Query.QueueInfo info) {
-            out.u8(QUEUE_INFO);
+}
+case Query.QueueInfo info -> {
+out.u8(QUEUE_INFO);
             out.string(info.queue());
-        } else if (query instanceof Query.Get get) {
-            out.u8(GET);
-            out.string(get.map());
-            out.bytes(get.key());
-        } else if (query instanceof Query.MapSize size) {
-            out.u8(MAP_SIZE);
+}
+case Query.MapSize size -> {
+out.u8(MAP_SIZE);
             out.string(size.map());
-        } else if (query instanceof Query.SmallMap small) {
-            out.u8(SMALL_MAP);
+}
+case Query.SmallMap small -> {
+out.u8(SMALL_MAP);
             out.string(small.map());
-        } else if (query instanceof Query.MapPage page) {
-            out.u8(MAP_PAGE);
+}
+case Query.MapPage page -> {
+out.u8(MAP_PAGE);
             out.string(page.map());
             out.optionalBytes(page.after());
             out.varint(page.max());
-        } else if (query instanceof Query.Deliveries deliveries) {
-            out.u8(DELIVERIES);
+}
+case Query.Deliveries deliveries -> {
+out.u8(DELIVERIES);
             out.string(deliveries.queue());
-        } else if (query instanceof Query.DeadLetters letters) {
-            out.u8(LETTERS);
+}
+case Query.DeadLetters letters -> {
+out.u8(LETTERS);
             out.string(letters.queue());
             out.varint(letters.sequence());
             out.varint(letters.max());
-        } else if (query instanceof Query.StackTrace trace) {
-            out.u8(STACK_TRACE);
+}
+case Query.StackTrace trace -> {
+out.u8(STACK_TRACE);
             out.string(trace.queue());
             out.varint(trace.sequence());
-        } else if (query instanceof Query.Head head) {
-            out.u8(HEAD);
+}
+case Query.Head head -> {
+out.u8(HEAD);
             out.string(head.queue());
-        } else if (query instanceof Query.Paused paused) {
-            out.u8(PAUSED);
+}
+case Query.Paused paused -> {
+out.u8(PAUSED);
             out.string(paused.queue());
-        } else if (query instanceof Query.Drainable drainable) {
-            out.u8(DRAINABLE);
+}
+case Query.Drainable drainable -> {
+out.u8(DRAINABLE);
             out.string(drainable.queue());
-        } else if (query instanceof Query.Delayed delayed) {
-            out.u8(DELAYED);
+}
+case Query.Delayed delayed -> {
+out.u8(DELAYED);
             out.string(delayed.queue());
             out.bool(delayed.blocked());
             out.varint(delayed.sequence());
             out.varint(delayed.max());
-        } else if (query instanceof Query.Listing listing) {
-            out.u8(LISTING);
+}
+case Query.Listing listing -> {
+out.u8(LISTING);
             out.string(listing.queue());
             ElementState state = listing.state();
             out.bool(state != null);
@@ -106,9 +124,9 @@ public final class QueryCodec {
             }
             out.varint(listing.sequence());
             out.varint(listing.max());
-        } else {
-            throw new IllegalStateException("no encoding for " + query.getClass());
-        }
+}
+
+}
     }
 
     /**

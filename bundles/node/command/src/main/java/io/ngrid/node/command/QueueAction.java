@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Actions that add elements to a queue, or remove them without a lease. */
@@ -48,11 +47,6 @@ public sealed interface QueueAction extends Action {
             out.string(queue);
             out.arrays(bodies);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
-        }
     }
 
     /**
@@ -87,11 +81,6 @@ public sealed interface QueueAction extends Action {
             out.arrays(bodies);
             out.varint(delayNanos);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
-        }
     }
 
     /**
@@ -118,11 +107,6 @@ public sealed interface QueueAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(max);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
         }
 
         @Override
@@ -161,11 +145,6 @@ public sealed interface QueueAction extends Action {
             out.string(to);
             out.arrays(bodies);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
-        }
     }
 
     /** Discards all elements. Returns {@link Result.Done}. */
@@ -188,11 +167,6 @@ public sealed interface QueueAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             out.string(queue);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
         }
     }
 
@@ -303,29 +277,5 @@ public sealed interface QueueAction extends Action {
                 unmatched.forEach(out::uuid);
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
-        }
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(OfferWith action);
-
-        Result execute(RestoreAction.AddKeys action);
-
-        Result execute(Offer action);
-
-        Result execute(OfferDelayed action);
-
-        Result execute(Poll action);
-
-        Result execute(Move action);
-
-        Result execute(Clear action);
-
-        Result execute(RestoreAction.AddElements action);
     }
 }

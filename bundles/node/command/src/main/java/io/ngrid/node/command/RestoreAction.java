@@ -3,7 +3,6 @@ package io.ngrid.node.command;
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.node.command.Footprint.Kind;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /** Actions that load saved state into a running cluster [Q22]. */
 public sealed interface RestoreAction extends Action {
@@ -61,11 +60,6 @@ public sealed interface RestoreAction extends Action {
             out.varint(elements.size());
             elements.forEach(element -> element.encode(out));
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
-        }
     }
 
     /** Puts entries, each with its own TTL. Returns {@link Result.Done}. */
@@ -99,11 +93,6 @@ public sealed interface RestoreAction extends Action {
             out.varint(entries.size());
             entries.forEach(entry -> entry.encode(out));
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.maps().execute(this);
-        }
     }
 
     /**
@@ -133,11 +122,6 @@ public sealed interface RestoreAction extends Action {
             out.varint(producers.size());
             producers.forEach(producer -> producer.encode(out));
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.composites().execute(this);
-        }
     }
 
     /** Makes all later sequences at least as high as a floor, and all later fencing tokens higher [M11]. Returns {@link Result.Done}. */
@@ -160,11 +144,6 @@ public sealed interface RestoreAction extends Action {
         @Override
         public void encodeFields(ByteWriter out) {
             out.varint(floor);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.catalog().execute(this);
         }
     }
 
@@ -200,11 +179,6 @@ public sealed interface RestoreAction extends Action {
                 out.uuid(key.digest());
                 out.varint(key.ageNanos());
             }
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.queues().execute(this);
         }
     }
 }

@@ -12,22 +12,22 @@ public sealed interface Result {
      * as one.
      */
     default boolean isMergeable() {
-        return this instanceof Flag
-                || this instanceof Done
-                || (this instanceof Polled || this instanceof Received)
-                        && elements().isEmpty();
-    }
+return switch (this) {
+case Flag _, Done _ -> true;
+case Received _, Polled _ -> elements().isEmpty();
+case MapCreated _, Declared _, Count _, Touched _, Offered _, OfferedEach _, Locked _, Redriven _, Step _, Previous _, Failed _ -> false;
+};
+}
 
     /** Whether a call that may block found no element or no room. */
     default boolean isNoOp() {
-        if (this instanceof Offered offered) {
-            return offered.verdict() == Verdict.FULL;
-        }
-        return this instanceof Flag flag
-                ? !flag.value()
-                : (this instanceof Polled || this instanceof Received)
-                        && elements().isEmpty();
-    }
+return switch (this) {
+case Flag flag -> !flag.value();
+case Received _, Polled _ -> elements().isEmpty();
+case Offered offered -> offered.verdict() == Verdict.FULL;
+case Done _, MapCreated _, Declared _, Count _, Touched _, OfferedEach _, Locked _, Redriven _, Step _, Previous _, Failed _ -> false;
+};
+}
 
     /** The sequences of the elements that the result references. It is sent with one body for each. */
     default List<Long> elements() {

@@ -131,18 +131,21 @@ public final class ClientCodec {
 
     private static void write(ByteWriter out, Request request) {
         out.u8(VERSION);
-        if (request instanceof Request.Write write) {
-            writeHeader(out, WRITE, write.session(), write.sequence());
+        switch (request) {
+case Request.Write write -> {
+writeHeader(out, WRITE, write.session(), write.sequence());
             out.varint(write.floor());
             out.longs(write.closed());
             out.bool(write.resent());
             out.varint(write.wake());
             write.action().encode(out);
-        } else if (request instanceof Request.Batch batch) {
-            out.u8(BATCH);
+}
+case Request.Batch batch -> {
+out.u8(BATCH);
             out.bytes(batch.payload());
-        } else if (request instanceof Request.Read read) {
-            boolean hasEpoch = read.epoch() != Request.Read.NO_EPOCH;
+}
+case Request.Read read -> {
+boolean hasEpoch = read.epoch() != Request.Read.NO_EPOCH;
             writeHeader(out, hasEpoch ? READ_IN_EPOCH : READ, read.session(), read.read());
             out.varint(read.after());
             out.varint(read.timeoutMillis());
@@ -150,21 +153,22 @@ public final class ClientCodec {
             if (hasEpoch) {
                 out.varint(read.epoch());
             }
-        } else if (request instanceof Request.Open open) {
-            writeHeader(out, OPEN, open.session(), open.start());
-        } else if (request instanceof Request.Interest interest) {
-            out.u8(INTEREST);
+}
+case Request.Open open -> writeHeader(out, OPEN, open.session(), open.start());
+case Request.Interest interest -> {
+out.u8(INTEREST);
             out.string(interest.queue());
             out.bool(interest.room());
             out.varint(interest.waiters());
-        } else if (request instanceof Request.Decline decline) {
-            out.u8(DECLINE);
+}
+case Request.Decline decline -> {
+out.u8(DECLINE);
             out.string(decline.queue());
             out.bool(decline.room());
             out.varint(decline.wake());
-        } else {
-            throw new IllegalStateException("no encoding for " + request.getClass());
-        }
+}
+
+}
     }
 
     public static byte[] encode(Response response) {
@@ -219,48 +223,74 @@ public final class ClientCodec {
     }
 
     private static void writeResponse(ByteWriter out, Response response) {
-        if (response instanceof Response.Abridged abridged) {
-            out.u8(ABRIDGED);
+        switch (response) {
+case Response.Abridged abridged -> {
+out.u8(ABRIDGED);
             writeResponse(out, abridged.response());
             out.varint(abridged.queue());
             out.longs(abridged.elements());
             out.varint(abridged.index());
             out.varint(abridged.checksum());
-        } else if (response instanceof Response.Executed executed) {
-            writeHeader(out, EXECUTED, executed.session(), executed.sequence());
+}
+case Response.Executed executed -> {
+writeHeader(out, EXECUTED, executed.session(), executed.sequence());
             ResultCodec.write(out, executed.result());
             out.arrays(executed.bodies());
-        } else if (response instanceof Response.Results results) {
-            writeHeader(out, RESULTS, results.session(), results.first());
+}
+case Response.Results results -> {
+writeHeader(out, RESULTS, results.session(), results.first());
             out.varint(results.results().size());
             for (Outcome.Part part : results.results()) {
                 out.varint(part.count());
                 ResultCodec.write(out, ((Outcome.Executed) part.outcome()).result());
             }
-        } else if (response instanceof Response.Answered answered) {
-            out.u8(ANSWERED);
+}
+case Response.Answered answered -> {
+out.u8(ANSWERED);
             out.varint(answered.read());
             AnswerCodec.write(out, answered.answer());
             out.arrays(answered.bodies());
             out.varint(answered.index());
-        } else if (response instanceof Response.Part part) {
-            writeHeader(out, PART, part.session(), part.sequence());
+}
+case Response.Part part -> {
+writeHeader(out, PART, part.session(), part.sequence());
             out.varint(part.from());
             out.arrays(part.bodies());
-        } else if (response instanceof Response.Unreadable unreadable) {
-            writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence());
+}
+case Response.Unreadable unreadable -> {
+writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence());
             out.longs(unreadable.elements());
-        } else if (response instanceof Response.Wake wake) {
-            out.u8(WAKE);
+}
+case Response.Wake wake -> {
+out.u8(WAKE);
             out.string(wake.queue());
             out.bool(wake.room());
             out.varint(wake.wake());
-        } else if (response instanceof Response.Opened opened) {
-            out.u8(OPENED);
+}
+case Response.Opened opened -> {
+out.u8(OPENED);
             out.uuid(opened.session());
-        } else {
-            writeUnexecuted(out, response);
-        }
+}
+case Response.ReadEmpty empty -> writeHeader(out, READ_EMPTY, empty.session(), empty.sequence());
+case Response.Settled settled -> writeHeader(out, SETTLED, settled.session(), settled.sequence());
+case Response.Gap gap -> {
+writeHeader(out, GAP, gap.session(), gap.sequence());
+            out.varint(gap.from());
+}
+case Response.SessionUnknown unknown -> writeHeader(out, SESSION_UNKNOWN, unknown.session(), unknown.sequence());
+case Response.NotExecuted rejected -> {
+writeHeader(out, NOT_EXECUTED, rejected.session(), rejected.sequence());
+            out.u8(rejected.reason().code());
+            out.message(rejected.message());
+}
+case Response.NotAnswered rejected -> {
+out.u8(NOT_ANSWERED);
+            out.varint(rejected.read());
+            out.u8(rejected.reason().code());
+            out.message(rejected.message());
+}
+
+}
     }
 
     private static Outcome.Part resultRun(ByteReader in) {
@@ -269,30 +299,6 @@ public final class ClientCodec {
             throw new IllegalArgumentException("invalid length of a run of results: " + count);
         }
         return new Outcome.Part(count, new Outcome.Executed(ResultCodec.read(in)));
-    }
-
-    private static void writeUnexecuted(ByteWriter out, Response response) {
-        if (response instanceof Response.ReadEmpty empty) {
-            writeHeader(out, READ_EMPTY, empty.session(), empty.sequence());
-        } else if (response instanceof Response.Settled settled) {
-            writeHeader(out, SETTLED, settled.session(), settled.sequence());
-        } else if (response instanceof Response.Gap gap) {
-            writeHeader(out, GAP, gap.session(), gap.sequence());
-            out.varint(gap.from());
-        } else if (response instanceof Response.SessionUnknown unknown) {
-            writeHeader(out, SESSION_UNKNOWN, unknown.session(), unknown.sequence());
-        } else if (response instanceof Response.NotExecuted rejected) {
-            writeHeader(out, NOT_EXECUTED, rejected.session(), rejected.sequence());
-            out.u8(rejected.reason().code());
-            out.message(rejected.message());
-        } else if (response instanceof Response.NotAnswered rejected) {
-            out.u8(NOT_ANSWERED);
-            out.varint(rejected.read());
-            out.u8(rejected.reason().code());
-            out.message(rejected.message());
-        } else {
-            throw new IllegalStateException("no encoding for " + response.getClass());
-        }
     }
 
     /** Most messages begin with a session and a number in it, such as a sequence. */

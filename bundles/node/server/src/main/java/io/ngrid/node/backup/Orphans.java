@@ -5,10 +5,16 @@ import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.DeclarationRecord;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.SavedElement;
@@ -67,29 +73,27 @@ final class Orphans {
         } catch (IllegalArgumentException e) {
             return; // the state machine has rejected it too
         }
-        if (command instanceof Command.Execute execute) {
-            add(execute.action());
-        } else if (command instanceof Command.Batch batch) {
-            batch.steps().forEach(step -> IntStream.range(0, step.count()).forEach(i -> add(step.action(i))));
-        }
+        switch (command) {
+case Command.Execute execute -> add(execute.action());
+case Command.Batch batch -> batch.steps().forEach(step -> IntStream.range(0, step.count()).forEach(i -> add(step.action(i))));
+case Command.OpenSession _, Command.CloseSession _, Command.DropElements _, Command.MarkDamaged _ -> {}
+case null -> {}
+}
     }
 
     private void add(Action action) {
-        if (action instanceof QueueAction.Offer offer) {
-            of(offer.queue()).addAll(offer.bodies());
-        } else if (action instanceof QueueAction.OfferDelayed offer) {
-            of(offer.queue()).addAll(offer.bodies());
-        } else if (action instanceof QueueAction.OfferWith offer) {
-            of(offer.queue()).add(offer.body());
-        } else if (action instanceof RestoreAction.AddElements restored) {
-            restored.elements().forEach(element -> of(restored.queue()).add(element.body()));
-        } else if (action instanceof CompositeAction.Idempotent idempotent) {
-            add(idempotent.action());
-        } else if (action instanceof CompositeAction.Atomically atomic) {
-            atomic.steps().forEach(this::add);
-        } else if (action instanceof CompositeAction.OfferEach each) {
-            each.offers().forEach(this::add);
-        }
+        switch (action) {
+case QueueAction.Offer offer -> of(offer.queue()).addAll(offer.bodies());
+case QueueAction.OfferDelayed offer -> of(offer.queue()).addAll(offer.bodies());
+case QueueAction.OfferWith offer -> of(offer.queue()).add(offer.body());
+case RestoreAction.AddElements restored -> restored.elements().forEach(element -> of(restored.queue()).add(element.body()));
+case CompositeAction.Idempotent idempotent -> add(idempotent.action());
+case CompositeAction.Atomically atomic -> atomic.steps().forEach(this::add);
+case CompositeAction.OfferEach each -> each.offers().forEach(this::add);
+case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> {}
+case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> {}
+case DeliveryAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> {}
+}
     }
 
     private List<byte[]> of(String queue) {

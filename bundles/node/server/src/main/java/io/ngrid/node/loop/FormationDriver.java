@@ -115,17 +115,14 @@ final class FormationDriver {
     private void perform(List<FormationEffect> effects) {
         for (FormationEffect effect : effects) {
 
-            if (effect instanceof FormationEffect.Send send) {
-                node.send(send.to(), send.notice());
-            } else if (effect instanceof FormationEffect.Adopt adoption) {
-                adopt.accept(adoption.entry());
-            } else if (effect instanceof FormationEffect.Found) {
-                found.run();
-            } else if (effect instanceof FormationEffect.Discard) {
-                discard.run();
-            } else if (effect instanceof FormationEffect.Excluded exclusion) {
-                LOG.warn("state=refused node={}: {}", config.nodeId(), exclusion.reason());
-            }
+            switch (effect) {
+case FormationEffect.Send send -> node.send(send.to(), send.notice());
+case FormationEffect.Adopt adoption -> adopt.accept(adoption.entry());
+case FormationEffect.Found _ -> found.run();
+case FormationEffect.Discard _ -> discard.run();
+case FormationEffect.Excluded exclusion -> LOG.warn("state=refused node={}: {}", config.nodeId(), exclusion.reason());
+
+}
         }
     }
 }

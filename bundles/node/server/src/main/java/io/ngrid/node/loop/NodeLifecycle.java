@@ -157,10 +157,9 @@ final class NodeLifecycle {
                     + ". The cluster continues without them and without this node. Keep a copy of "
                     + config.dataDirectory() + ": it has the lost writes";
         }
-        if (failure instanceof NoClassDefFoundError
+        if (failure instanceof LinkageError
                 && String.valueOf(failure.getCause()).contains("OutOfMemoryError")) {
-            return "the JVM ran out of memory while it initialized a class, and cannot use that class again: restart"
-                    + " the process. " + failure;
+            return "the JVM ran out of memory while it initialized or linked a class, and cannot use that class again:" + " restart the process. " + failure;
         }
         return "internal error, see the log: " + failure;
     }

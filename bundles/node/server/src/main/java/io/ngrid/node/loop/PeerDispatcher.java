@@ -6,17 +6,26 @@ import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.BodyRequest;
+import io.ngrid.spi.message.BodyResponse;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.ClockReport;
+import io.ngrid.spi.message.ElectionRequest;
+import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.LeadershipTransfer;
 import io.ngrid.spi.message.LearnerNotice;
+import io.ngrid.spi.message.LogEntries;
+import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
+import io.ngrid.spi.message.StorageHistories;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.transport.AddressKind;
 import io.ngrid.spi.transport.LocalIdentity;
@@ -158,6 +167,22 @@ final class PeerDispatcher implements TransportListener {
         if (!node.connections.isConnected(from) || (supervisor.lifecycle.isRemoved() && !isResponse)) {
             return;
         }
+observe(from, message, now);
+        if (!(message instanceof SnapshotChunk || message instanceof SnapshotAck)) { // they have their own connection
+            onContact(from, now);
+        }
+if (supervisor.lifecycle.isDegraded() && !isResponse && !(message instanceof FormationNotice)) {
+// It neither votes nor acknowledges [D1].
+FormationNotice probe = supervisor.refillPolicy.probe(from, message, now);
+if (probe != null) {
+node.send(from.node(), probe);
+}
+} else {
+dispatch(from, message, now);
+}
+}
+
+private void observe(Member from, Message message, long now) {
         node.status.observe(from.node(), message, () -> now);
         if (message instanceof Heartbeat heartbeat) {
             node.peers.onHeartbeat(from, heartbeat, now);
@@ -167,31 +192,23 @@ final class PeerDispatcher implements TransportListener {
         } else if (message instanceof ReplicationAck ack) {
             node.meters.acknowledged(from.node(), ack, now);
         }
-        if (!(message instanceof SnapshotChunk || message instanceof SnapshotAck)) { // they have their own connection
-            onContact(from, now);
-        }
-        ProxyLink link = node.link();
-        if (message instanceof FormationNotice notice) {
-            onFormationNotice(from, notice, now);
-        } else if (supervisor.lifecycle.isDegraded() && !isResponse) { // neither votes nor acknowledges [D1]
-            FormationNotice probe = supervisor.refillPolicy.probe(from, message, now);
-            if (probe != null) {
-                node.send(from.node(), probe);
-            }
-        } else if (message instanceof ClientRequest request) {
-            decoder.decode(from, request.body(), ClientCodec::decodeRequests, now)
-                    .ifPresent(requests -> requests.forEach(each -> link.handleRequest(from, each)));
-        } else if (message instanceof ClientResponse response) {
-            decoder.decode(from, response.body(), ClientCodec::decodeResponses, now)
-                    .ifPresent(responses -> responses.forEach(link::handleResponse));
-        } else if (message instanceof ReplicationRequest request
-                && node.group() != null
-                && supervisor.memoryGate.declines(request, node.group())) {
-            node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);
-        } else if (node.group() != null) {
-            node.group().received(from, message, now);
-        }
-    }
+}
+
+private void dispatch(Member from, Message message, long now) {
+ProxyLink link = node.link();
+switch (message) {
+case ClientRequest request -> decoder.decode(from, request.body(), ClientCodec::decodeRequests, now).ifPresent(requests -> requests.forEach(each -> link.handleRequest(from, each)));
+case ClientResponse response -> decoder.decode(from, response.body(), ClientCodec::decodeResponses, now).ifPresent(responses -> responses.forEach(link::handleResponse));
+case ReplicationRequest request when node.group() != null && supervisor.memoryGate.declines(request, node.group()) -> node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);
+case ReplicationRequest _, ReplicationAck _, Heartbeat _, ElectionRequest _, ElectionResponse _, LeadershipTransfer _, LogFetch _, LogEntries _, SnapshotChunk _, SnapshotAck _, BodyRequest _, BodyResponse _, StorageHistories _, ClockReport _, LearnerNotice _ -> {
+if (node.group() != null) {
+node.group().received(from, message, now);
+}
+}
+case FormationNotice notice -> onFormationNotice(from, notice, now);
+case ManagementMessage _ -> throw new IllegalStateException("already delivered: " + message.getClass());
+}
+}
 
     /** [E8] Other data takes the place of heartbeats only while those are overdue, so that it normally costs no event. */
     private void onContact(Member from, long now) {

@@ -55,53 +55,64 @@ final class NoticeCodec {
 
     private static byte[] body(Notice notice) {
         return ByteWriter.encode(out -> {
-            if (notice instanceof Notice.Report report) {
-                out.u8(REPORT);
+            switch (notice) {
+case Notice.Report report -> {
+out.u8(REPORT);
                 out.fixed(report.digest());
                 write(out, report.report(), report.conditions());
-            } else if (notice instanceof Notice.Events events) {
-                out.u8(EVENTS);
+}
+case Notice.Events events -> {
+out.u8(EVENTS);
                 out.varint(events.entries().size());
                 events.entries().forEach(entry -> write(out, entry));
-            } else if (notice instanceof Notice.Clock clock) {
-                out.u8(CLOCK);
+}
+case Notice.Clock clock -> {
+out.u8(CLOCK);
                 out.fixed(clock.epochMillis());
-            } else if (notice instanceof Notice.RunningSchedules running) {
-                out.u8(RUNNING_SCHEDULES);
+}
+case Notice.RunningSchedules running -> {
+out.u8(RUNNING_SCHEDULES);
                 out.varint(running.report().appliedIndex());
                 out.varint(running.report().names().size());
                 running.report().names().forEach(out::varint);
-            } else if (notice instanceof Notice.CopyQuery query) {
-                out.u8(COPY_QUERY);
+}
+case Notice.CopyQuery query -> {
+out.u8(COPY_QUERY);
                 out.fixed(query.id());
-            } else if (notice instanceof Notice.CopyVerified answer) {
-                out.u8(COPY_VERIFIED);
+}
+case Notice.CopyVerified answer -> {
+out.u8(COPY_VERIFIED);
                 out.fixed(answer.id());
                 out.string(answer.cluster());
                 out.varint(answer.voters().size());
                 answer.voters().forEach(out::string);
                 out.varint(answer.replicationQuorum());
-            } else if (notice instanceof Notice.Call call) {
-                out.u8(CALL);
+}
+case Notice.Call call -> {
+out.u8(CALL);
                 out.fixed(call.id());
                 out.u8(call.command().code);
                 out.string(call.argument());
-            } else if (notice instanceof Notice.HolderQuery query) {
-                out.u8(HOLDER_QUERY);
+}
+case Notice.HolderQuery query -> {
+out.u8(HOLDER_QUERY);
                 out.fixed(query.id());
                 out.string(query.queue());
                 out.varint(query.sequences().size());
                 query.sequences().forEach(out::varint);
-            } else if (notice instanceof Notice.Question question) {
-                out.u8(QUESTION);
+}
+case Notice.Question question -> {
+out.u8(QUESTION);
                 out.fixed(question.id());
                 out.string(question.text());
-            } else if (notice instanceof Notice.Answer answer) {
-                out.u8(ANSWER);
+}
+case Notice.Answer answer -> {
+out.u8(ANSWER);
                 out.fixed(answer.id());
                 out.bytes(answer.text().getBytes(StandardCharsets.UTF_8)); // it can exceed the limit of a string
-            } else if (notice instanceof Notice.Holders holders) {
-                out.u8(HOLDERS);
+}
+case Notice.Holders holders -> {
+out.u8(HOLDERS);
                 out.fixed(holders.id());
                 out.varint(holders.holders().size());
                 holders.holders().forEach((sequence, holder) -> {
@@ -109,13 +120,15 @@ final class NoticeCodec {
                     out.string(holder.consumer());
                     out.varint(holder.heldMillis());
                 });
-            } else {
-                Notice.Reply reply = (Notice.Reply) notice;
-                out.u8(REPLY);
+}
+case Notice.Reply reply -> {
+out.u8(REPLY);
                 out.fixed(reply.id());
                 out.bool(reply.succeeded());
                 out.string(reply.text());
-            }
+}
+
+}
         });
     }
 

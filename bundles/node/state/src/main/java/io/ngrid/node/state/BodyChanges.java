@@ -21,8 +21,9 @@ public final class BodyChanges {
                 to++;
             }
             BodyChange first = changes.get(from);
-            if (first instanceof Put put) {
-                int[] starts = new int[to - from];
+            switch (first) {
+case Put put -> {
+int[] starts = new int[to - from];
                 int[] ends = new int[to - from];
                 for (int i = 0; i < starts.length; i++) {
                     Slice body = ((Put) changes.get(from + i)).body();
@@ -30,11 +31,11 @@ public final class BodyChanges {
                     ends[i] = body.to();
                 }
                 bodies.put(put.queue(), put.sequence(), put.body().data(), starts, ends);
-            } else if (first instanceof Release release) {
-                bodies.release(release.queue(), release.first(), ((Release) changes.get(to - 1)).last());
-            } else {
-                first.applyTo(bodies);
-            }
+}
+case Release release -> bodies.release(release.queue(), release.first(), ((Release) changes.get(to - 1)).last());
+case BodyChange.PutAll _, BodyChange.ReleaseAll _ -> first.applyTo(bodies);
+
+}
             from = to;
         }
     }
@@ -59,13 +60,13 @@ public final class BodyChanges {
         Map<Long, List<BodyChange>> puts = new LinkedHashMap<>();
         List<BodyChange> releases = new ArrayList<>();
         for (BodyChange change : changes) {
-            if (change instanceof Put || change instanceof BodyChange.PutAll) {
-                long queue = change instanceof Put put ? put.queue() : ((BodyChange.PutAll) change).queue();
-                puts.computeIfAbsent(queue, key -> new ArrayList<>()).add(change);
-            } else {
-                releases.add(change);
-            }
-        }
+List<BodyChange> group = switch (change) {
+case Put put -> puts.computeIfAbsent(put.queue(), _ -> new ArrayList<>());
+case BodyChange.PutAll all -> puts.computeIfAbsent(all.queue(), _ -> new ArrayList<>());
+case Release _, BodyChange.ReleaseAll _ -> releases;
+};
+group.add(change);
+}
         List<BodyChange> sorted = new ArrayList<>(changes.size());
         puts.values().forEach(sorted::addAll);
         sorted.addAll(releases);

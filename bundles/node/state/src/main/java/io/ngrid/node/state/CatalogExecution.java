@@ -30,7 +30,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions that create, change and delete queues and maps. */
-final class CatalogExecution implements CatalogAction.Handler {
+final class CatalogExecution {
     private final Execution execution;
     private final long index;
     private final int level;
@@ -41,25 +41,37 @@ final class CatalogExecution implements CatalogAction.Handler {
         this.level = level;
     }
 
+Result run(CatalogAction action) {
+return switch (action) {
+case CatalogAction.RenewTemporary renew -> execute(renew);
+case CatalogAction.CreateQueue create -> execute(create);
+case CatalogAction.CreateMap create -> execute(create);
+case CatalogAction.CreateTemporary create -> execute(create);
+case CatalogAction.CreateSubscription create -> execute(create);
+case CatalogAction.DefineQueue define -> execute(define);
+case CatalogAction.DefineMap define -> execute(define);
+case CatalogAction.DeleteQueue delete -> execute(delete);
+case CatalogAction.DeleteMap delete -> execute(delete);
+case CatalogAction.DeleteSubscription delete -> execute(delete);
+};
+}
+
     /** Opening a queue or map creates it, unless its name has a tombstone. */
-    @Override
-    public Result execute(CatalogAction.CreateQueue action) {
+    private Result execute(CatalogAction.CreateQueue action) {
         QueueSettings requested = action.settings();
         return execution.tombstones().queues().containsKey(requested.name())
                 ? Execution.rejected(Reason.DELETED, RejectionMessages.deletedQueue(requested.name()))
                 : create(requested);
     }
 
-    @Override
-    public Result execute(CatalogAction.CreateMap action) {
+    private Result execute(CatalogAction.CreateMap action) {
         MapSettings requested = action.settings();
         return execution.tombstones().maps().containsKey(requested.name())
                 ? Execution.rejected(Reason.DELETED, RejectionMessages.deleted("map", requested.name()))
                 : create(requested);
     }
 
-    @Override
-    public Result execute(CatalogAction.DefineQueue action) {
+    private Result execute(CatalogAction.DefineQueue action) {
         String name = action.settings().name();
         QueueState before = execution.queue(name);
         Result result = define(action);
@@ -91,8 +103,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return result;
     }
 
-    @Override
-    public Result execute(CatalogAction.DefineMap action) {
+    private Result execute(CatalogAction.DefineMap action) {
         String name = action.settings().name();
         MapState before = execution.map(name);
         Result result = define(action);
@@ -119,8 +130,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return create(requested);
     }
 
-    @Override
-    public Result execute(CatalogAction.CreateTemporary action) {
+    private Result execute(CatalogAction.CreateTemporary action) {
         QueueSettings requested = action.settings();
         if (!Names.isTemporary(requested.name())
                 || execution.queue(requested.name()) != null
@@ -145,8 +155,7 @@ final class CatalogExecution implements CatalogAction.Handler {
                 && (settings.deliveries().topic() == null || settings.fullPolicy() == FullPolicy.DROP_OLDEST);
     }
 
-    @Override
-    public Result execute(CatalogAction.RenewTemporary action) {
+    private Result execute(CatalogAction.RenewTemporary action) {
         if (!isLease(action.leaseNanos())) {
             return Execution.invalid("a lease of " + action.leaseNanos() + " ns");
         }
@@ -170,8 +179,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return Deadlines.roundUp(execution.now() + nanos);
     }
 
-    @Override
-    public Result execute(RestoreAction.RaiseNumbers action) {
+    Result execute(RestoreAction.RaiseNumbers action) {
         long floor = action.floor();
         if (execution.locks().execute(new LockAction.RaiseTokens(floor)) instanceof Result.Failed invalid) {
             return invalid;
@@ -279,8 +287,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return settings.deliveries().topic() != null && !Names.isTemporary(settings.name());
     }
 
-    @Override
-    public Result execute(CatalogAction.CreateSubscription action) {
+    private Result execute(CatalogAction.CreateSubscription action) {
         String name = action.settings().name();
         if (!isDurableSubscription(action.settings())) {
             return Execution.invalid("a durable subscription with the settings " + action.settings());
@@ -296,8 +303,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return result;
     }
 
-    @Override
-    public Result execute(CatalogAction.DeleteSubscription action) {
+    private Result execute(CatalogAction.DeleteSubscription action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null || queue.created() != action.created() || !isDurableSubscription(queue.settings())) {
             return Execution.unknownQueue(action.queue());
@@ -476,8 +482,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return new Result.Done();
     }
 
-    @Override
-    public Result execute(CatalogAction.DeleteQueue delete) {
+    private Result execute(CatalogAction.DeleteQueue delete) {
         QueueState queue = execution.queue(delete.queue());
         Result result = delete(delete);
         if (level >= ReplayLevels.PROVENANCE
@@ -549,8 +554,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         return new Result.Done();
     }
 
-    @Override
-    public Result execute(CatalogAction.DeleteMap delete) {
+    private Result execute(CatalogAction.DeleteMap delete) {
         MapState map = execution.map(delete.map());
         if (map == null) {
             return Execution.unknownMap(delete.map());

@@ -21,28 +21,26 @@ public final class CatalogLimit {
 
     /** Returns the reason for rejecting an action, or null if it creates nothing or the result fits. */
     public static @Nullable String rejection(GridState state, Action action) {
-        if (action instanceof CatalogAction.CreateQueue create) {
-            String name = create.settings().name(); // for a deleted name, applying reports the better reason
-            return state.tombstones().queues().containsKey(name) ? null : queueRejection(state, name);
-        }
-        if (action instanceof CatalogAction.CreateTemporary) {
-            return rejection(state, "a temporary queue", 1, MAX - RESERVED);
-        }
-        if (action instanceof CatalogAction.CreateMap create) {
-            String name = create.settings().name();
-            return state.tombstones().maps().containsKey(name) ? null : mapRejection(state, name);
-        }
-        if (action instanceof CatalogAction.DefineQueue define && !define.exists()) {
-            return queueRejection(state, define.settings().name());
-        }
-        if (action instanceof CatalogAction.CreateSubscription create) {
-            return queueRejection(state, create.settings().name());
-        }
-        if (action instanceof CatalogAction.DefineMap define && !define.exists()) {
-            return mapRejection(state, define.settings().name());
-        }
-        return null;
-    }
+return action instanceof CatalogAction change ? rejection(state, change) : null;
+}
+
+private static @Nullable String rejection(GridState state, CatalogAction action) {
+return switch (action) {
+case CatalogAction.CreateQueue create -> {
+String name = create.settings().name(); // for a deleted name, applying reports the better reason
+yield state.tombstones().queues().containsKey(name) ? null : queueRejection(state, name);
+}
+case CatalogAction.CreateMap create -> {
+String name = create.settings().name();
+yield state.tombstones().maps().containsKey(name) ? null : mapRejection(state, name);
+}
+case CatalogAction.CreateTemporary _ -> rejection(state, "a temporary queue", 1, MAX - RESERVED);
+case CatalogAction.CreateSubscription create -> queueRejection(state, create.settings().name());
+case CatalogAction.DefineQueue define -> define.exists() ? null : queueRejection(state, define.settings().name());
+case CatalogAction.DefineMap define -> define.exists() ? null : mapRejection(state, define.settings().name());
+case CatalogAction.RenewTemporary _, CatalogAction.DeleteQueue _, CatalogAction.DeleteMap _, CatalogAction.DeleteSubscription _ -> null;
+};
+}
 
     private static @Nullable String queueRejection(GridState state, String name) {
         if (state.queue(name) != null || Names.isTemporary(name)) { // opening a temporary queue never creates it

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Executes atomic steps [Q19] and the actions of idempotent producers [Q18]. */
-final class CompositeExecution implements CompositeAction.Handler {
+final class CompositeExecution {
     private final Execution execution;
     private final int level;
     private final long index;
@@ -37,12 +37,22 @@ final class CompositeExecution implements CompositeAction.Handler {
         this.now = now;
     }
 
+Result run(CompositeAction action) {
+return switch (action) {
+case CompositeAction.Atomically step -> execute(step);
+case CompositeAction.Idempotent once -> execute(once);
+case CompositeAction.OfferEach each -> execute(each);
+case CompositeAction.CheckCodec check -> execute(check);
+case CompositeAction.RecordMark mark -> execute(mark);
+case CompositeAction.Fence fence -> execute(fence);
+};
+}
+
     /**
      * Checks the conditions, then executes the acks, so that offers can use the room they free, and then the other
      * actions in order.
      */
-    @Override
-    public Result execute(CompositeAction.Atomically action) {
+    private Result execute(CompositeAction.Atomically action) {
         if (action.steps().isEmpty() && (action.conditions().isEmpty() || level < ReplayLevels.EXPECTING_STEPS)) {
             return Execution.invalid("an atomic step without actions");
         }
@@ -106,8 +116,7 @@ final class CompositeExecution implements CompositeAction.Handler {
     }
 
     /** A missing queue is reported by the offer to it. */
-    @Override
-    public Result execute(CompositeAction.CheckCodec action) {
+    private Result execute(CompositeAction.CheckCodec action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null || queue.settings().codec().equals(action.codec())
                 ? new Result.Done()
@@ -115,26 +124,23 @@ final class CompositeExecution implements CompositeAction.Handler {
                         Reason.OTHER_SETTINGS, RejectionMessages.subject(action.queue()) + " has another codec");
     }
 
-    @Override
-    public Result execute(CompositeAction.RecordMark action) {
+    private Result execute(CompositeAction.RecordMark action) {
         Producers producers = execution.producers();
         execution.store(producers.with(producers.marks().committed(action.mark(), now)));
         return new Result.Done();
     }
 
-    @Override
-    public Result execute(CompositeAction.Fence action) {
+    private Result execute(CompositeAction.Fence action) {
         Producers producers = execution.producers();
         execution.store(producers.with(producers.marks().fenced(action.mark(), now)));
         return new Result.Count(producers.marks().outcome(action.mark(), now).ordinal());
     }
 
-    @Override
-    public Result execute(CompositeAction.OfferEach action) {
+    private Result execute(CompositeAction.OfferEach action) {
         Execution.Savepoint before = execution.savepoint();
         List<Result.Offered> results = new ArrayList<>();
         for (QueueAction.OfferWith offer : action.offers()) {
-            Result result = offer.execute(execution);
+            Result result = execution.run(offer);
             if (!(result instanceof Result.Offered offered) || offered.verdict() == Verdict.FULL) {
                 execution.rollBack(before);
                 return result instanceof Result.Failed ? result : new Result.OfferedEach(List.of());
@@ -165,14 +171,10 @@ final class CompositeExecution implements CompositeAction.Handler {
     }
 
     private @Nullable Result failure(Action step, int position) {
-        boolean isConditional =
-                (step instanceof MapAction.PutWithExpiry expiring ? expiring.put() : step) instanceof MapAction.Put put
-                                && put.condition() != MapAction.Condition.ALWAYS
-                        || step instanceof MapAction.Remove remove && remove.version() != null;
-        if (isConditional) {
+        if (step instanceof MapAction.OnKey write && isConditional(write)) {
             return Execution.invalid("a conditional action inside an atomic step");
         }
-        Result result = step.execute(execution);
+        Result result = execution.run(step);
         if (result instanceof Result.Offered offered && offered.verdict() != Verdict.DONE) {
             boolean omitted = offered.verdict() == Verdict.DUPLICATE
                     && step instanceof QueueAction.OfferWith offer
@@ -188,9 +190,17 @@ final class CompositeExecution implements CompositeAction.Handler {
         return result instanceof Result.Failed ? result : null;
     }
 
+private static boolean isConditional(MapAction.OnKey write) {
+return switch (write) {
+case MapAction.Put put -> put.condition() != MapAction.Condition.ALWAYS;
+case MapAction.PutWithExpiry expiring -> isConditional(expiring.put());
+case MapAction.Remove remove -> remove.version() != null;
+case MapAction.PutWithTtl _ -> false;
+};
+}
+
     /** A rejection has no effect and does not consume the sequence. Any other result does, including a full queue. */
-    @Override
-    public Result execute(CompositeAction.Idempotent action) {
+    private Result execute(CompositeAction.Idempotent action) {
         if (action.sequence() < 1) {
             return Execution.invalid("a producer action with sequence " + action.sequence());
         }
@@ -216,14 +226,13 @@ final class CompositeExecution implements CompositeAction.Handler {
         if (before == null && producers.last().size() >= Producers.MAX_PRODUCERS) {
             return tooManyProducers();
         }
-        Result result = action.action().execute(execution);
+        Result result = execution.run(action.action());
         return result instanceof Result.Failed
                 ? result
                 : recordUse(producers, action, new Producers.Producer(action.sequence(), target, result, index, now));
     }
 
-    @Override
-    public Result execute(RestoreAction.MergeProducers action) {
+    Result execute(RestoreAction.MergeProducers action) {
         Producers producers = execution.producers();
         for (SavedProducer next : action.producers()) {
             producers = producers.evictExpired(now);

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Executes declarations [Q57]. An edit must pass the checks of a set command, and drop no stored data. */
-final class DeclarationExecution implements DeclarationAction.Handler {
+final class DeclarationExecution {
     private final Execution execution;
     private final CatalogExecution catalog;
     private final long index;
@@ -47,8 +47,15 @@ final class DeclarationExecution implements DeclarationAction.Handler {
         this.index = index;
     }
 
-    @Override
-    public Result execute(DeclarationAction.DeclareQueue action) {
+Result run(DeclarationAction action) {
+return switch (action) {
+case DeclarationAction.DeclareQueue declare -> execute(declare);
+case DeclarationAction.DeclareMap declare -> execute(declare);
+case DeclarationAction.Restore restore -> execute(restore);
+};
+}
+
+    private Result execute(DeclarationAction.DeclareQueue action) {
         String name = action.settings().name();
         QueueState queue = execution.queue(name);
         if (queue == null) {
@@ -79,8 +86,7 @@ final class DeclarationExecution implements DeclarationAction.Handler {
                 : loss + " with " + SettingsDiff.ofValues(Settings.QUEUE, List.of(key), settings, queue.settings());
     }
 
-    @Override
-    public Result execute(DeclarationAction.DeclareMap action) {
+    private Result execute(DeclarationAction.DeclareMap action) {
         String name = action.settings().name();
         MapState map = execution.map(name);
         if (map == null) {
@@ -141,8 +147,7 @@ final class DeclarationExecution implements DeclarationAction.Handler {
                 .collect(Collectors.joining(", "));
     }
 
-    @Override
-    public Result execute(DeclarationAction.Restore action) {
+    private Result execute(DeclarationAction.Restore action) {
         String name = action.name();
         DeclarationRecords records = execution.declared();
         if (action.isMap() ? execution.map(name) == null : execution.queue(name) == null) {

@@ -27,7 +27,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions on leases and dead letters, and expires leases, delays and element TTLs [Q4] [Q7]. */
-final class DeliveryExecution implements DeliveryAction.Handler {
+final class DeliveryExecution {
     /** Upper bound on the elements that one receive returns. */
     static final int MAX_RECEIVE = 1_000;
 
@@ -78,22 +78,25 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         this.now = now;
     }
 
+Result run(DeliveryAction action) {
+return switch (action) {
+case DeliveryAction.Ack ack -> execute(ack);
+case DeliveryAction.Receive receive -> receives().execute(receive);
+case DeliveryAction.ReceiveFollowing receive -> receives().execute(receive);
+case DeliveryAction.ReceiveChosen receive -> receives().execute(receive);
+case DeliveryAction.Extend extend -> execute(extend);
+case DeliveryAction.Nack nack -> execute(nack);
+case DeliveryAction.Release release -> execute(release);
+case DeliveryAction.Abandon abandon -> execute(abandon);
+case DeliveryAction.Reject reject -> execute(reject);
+case DeliveryAction.AddDeadLetters add -> execute(add);
+case DeliveryAction.SendDeadLetter send -> execute(send);
+case DeliveryAction.Redrive redrive -> execute(redrive);
+case DeliveryAction.RedrivePage redrive -> execute(redrive);
+};
+}
+
     // ---- receiving
-
-    @Override
-    public Result execute(DeliveryAction.Receive action) {
-        return receives().execute(action);
-    }
-
-    @Override
-    public Result execute(DeliveryAction.ReceiveChosen action) {
-        return receives().execute(action);
-    }
-
-    @Override
-    public Result execute(DeliveryAction.ReceiveFollowing action) {
-        return receives().execute(action);
-    }
 
     private Receives receives() {
         return new Receives(execution, this, now);
@@ -131,8 +134,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     // ---- settling
 
-    @Override
-    public Result execute(DeliveryAction.Ack action) {
+    private Result execute(DeliveryAction.Ack action) {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
@@ -143,8 +145,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(DeliveryAction.Nack action) {
+    private Result execute(DeliveryAction.Nack action) {
         if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("a delay of " + action.delayNanos() + " ns");
         }
@@ -157,8 +158,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(DeliveryAction.Release action) {
+    private Result execute(DeliveryAction.Release action) {
         if (action.delayNanos() < 1 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("a delay of " + action.delayNanos() + " ns");
         }
@@ -171,8 +171,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return execute(new DeliveryAction.Nack(id, action.delayNanos(), false, ""));
     }
 
-    @Override
-    public Result execute(DeliveryAction.Abandon action) {
+    private Result execute(DeliveryAction.Abandon action) {
         if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("a delay of " + action.delayNanos() + " ns");
         }
@@ -206,8 +205,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         }
     }
 
-    @Override
-    public Result execute(DeliveryAction.Extend action) {
+    private Result execute(DeliveryAction.Extend action) {
         if (action.leaseNanos() < 1 || action.leaseNanos() > DeliveryAction.MAX_LEASE_NANOS) {
             return Execution.invalid("a lease of " + action.leaseNanos() + " ns");
         }
@@ -221,8 +219,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(DeliveryAction.Reject action) {
+    private Result execute(DeliveryAction.Reject action) {
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
@@ -366,8 +363,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     /** The new dead letters take sequences from the source queue, so that they can be redriven into it. */
-    @Override
-    public Result execute(DeliveryAction.AddDeadLetters action) {
+    private Result execute(DeliveryAction.AddDeadLetters action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -396,8 +392,11 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(DeliveryAction.Redrive action) {
+private Result execute(DeliveryAction.SendDeadLetter action) {
+return execute(new DeliveryAction.AddDeadLetters(action.queue(), List.of(action.body().toArray()), DeliveryAction.SendDeadLetter.REASON));
+}
+
+    private Result execute(DeliveryAction.Redrive action) {
         Result result = execute(new DeliveryAction.RedrivePage(action.queue(), action.max(), 0, Long.MAX_VALUE));
         return result instanceof Result.Redriven page ? new Result.Count(page.count()) : result;
     }
@@ -411,8 +410,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                                 + ": specify that queue instead");
     }
 
-    @Override
-    public Result execute(DeliveryAction.RedrivePage action) {
+    private Result execute(DeliveryAction.RedrivePage action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());

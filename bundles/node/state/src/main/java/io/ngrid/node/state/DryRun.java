@@ -23,7 +23,7 @@ public final class DryRun {
         LogEntry entry = new LogEntry(
                 state.appliedIndex() + 1, state.appliedEpoch(), state.time(), EntryKind.COMMAND, new byte[0]);
         Execution execution = new Execution(state, entry);
-        Result result = action.execute(execution);
+        Result result = execution.run(action);
         state = execution.stateAfter(state, entry, state.configuration(), null);
         return result;
     }

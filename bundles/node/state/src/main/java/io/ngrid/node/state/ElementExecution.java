@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Executes an operator's actions on elements [Q23], and pauses queues [Q24]. */
-final class ElementExecution implements ElementAction.Handler {
+final class ElementExecution {
     private static final Result DONE = new Result.Done();
 
     private final Execution execution;
@@ -33,8 +33,22 @@ final class ElementExecution implements ElementAction.Handler {
         this.queues = queues;
     }
 
-    @Override
-    public Result execute(ElementAction.Delete action) {
+Result run(ElementAction action) {
+return switch (action) {
+case ElementAction.Delete delete -> execute(delete);
+case ElementAction.Cancel cancel -> execute(cancel);
+case ElementAction.Retry retry -> execute(retry);
+case ElementAction.DeliverNow deliver -> execute(deliver);
+case ElementAction.Move move -> execute(move);
+case ElementAction.Pause pause -> execute(pause);
+case ElementAction.Bulk bulk -> execute(bulk);
+// These amend a stored result, and get here only if their session has none.
+case ElementAction.ReturnDamaged _, ElementAction.ReturnPolled _ -> Execution.invalid("there is no result from which to return elements");
+case ElementAction.ReturnRest _ -> new Result.Flag(false);
+};
+}
+
+    private Result execute(ElementAction.Delete action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -46,8 +60,7 @@ final class ElementExecution implements ElementAction.Handler {
         return new Result.Flag(holder != null);
     }
 
-    @Override
-    public Result execute(ElementAction.Cancel action) {
+    private Result execute(ElementAction.Cancel action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -62,8 +75,7 @@ final class ElementExecution implements ElementAction.Handler {
         return new Result.Flag(waiting);
     }
 
-    @Override
-    public Result execute(ElementAction.Retry action) {
+    private Result execute(ElementAction.Retry action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -94,8 +106,7 @@ final class ElementExecution implements ElementAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(ElementAction.DeliverNow action) {
+    private Result execute(ElementAction.DeliverNow action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -129,8 +140,7 @@ final class ElementExecution implements ElementAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(ElementAction.Move action) {
+    private Result execute(ElementAction.Move action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -182,8 +192,7 @@ final class ElementExecution implements ElementAction.Handler {
         return Math.clamp(record.deadline() - execution.now(), 0, DeliveryAction.MAX_DELAY_NANOS);
     }
 
-    @Override
-    public Result execute(ElementAction.Pause action) {
+    private Result execute(ElementAction.Pause action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -199,8 +208,7 @@ final class ElementExecution implements ElementAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(ElementAction.Bulk action) {
+    private Result execute(ElementAction.Bulk action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null || queue.created() != action.created()) {
             return Execution.rejected(
@@ -224,7 +232,7 @@ final class ElementExecution implements ElementAction.Handler {
         Execution.Savepoint savepoint = execution.savepoint();
         long changed = 0;
         for (int position : confirmed) {
-            Result result = single(action, position).execute(execution);
+            Result result = run(single(action, position));
             if (result instanceof Result.Failed) {
                 execution.rollBack(savepoint);
                 return result;

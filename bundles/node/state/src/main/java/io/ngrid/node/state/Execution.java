@@ -16,6 +16,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Slice;
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * The caller builds one new state from it, so that an operation's effect and its stored result are committed
  * atomically.
  */
-final class Execution implements Action.Executor {
+final class Execution  {
     private static final Result OFFERED = new Result.Flag(true);
 
     /**
@@ -193,7 +194,30 @@ final class Execution implements Action.Executor {
                 subscriptions);
     }
 
-    // ---- used by the handlers
+/** Executes an action. The most frequent families come first, because a switch tests its cases in order. */
+Result run(Action action) {
+return switch (action) {
+case DeliveryAction delivery -> deliveries.run(delivery);
+case QueueAction queue -> queueExecution.run(queue);
+case CompositeAction composite -> composites().run(composite);
+case MapAction map -> mapExecution.run(map);
+case LockAction lock -> locks().run(lock);
+case ElementAction element -> new ElementExecution(this, queueExecution).run(element);
+case CatalogAction catalog -> catalogExecution.run(catalog);
+case DeclarationAction declaration -> declarations().run(declaration);
+case RestoreAction.AddElements restore -> queueExecution.execute(restore);
+case RestoreAction.AddKeys restore -> queueExecution.execute(restore);
+case RestoreAction.PutEntries restore -> mapExecution.execute(restore);
+case RestoreAction.MergeProducers restore -> composites().execute(restore);
+case RestoreAction.RaiseNumbers restore -> catalogExecution.execute(restore);
+};
+}
+
+private DeclarationExecution declarations() {
+return new DeclarationExecution(this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
+}
+
+    // ---- used by the families of actions
 
     @Nullable
     QueueState queue(String name) {
@@ -218,49 +242,19 @@ return queue == null ? null : QueueState.of(queue);
         return letters;
     }
 
-    @Override
-    public CatalogAction.Handler catalog() {
-        return catalogExecution;
-    }
-
-    @Override
-    public DeclarationAction.Handler declarations() {
-        return new DeclarationExecution(
-                this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
-    }
-
-    @Override
-    public QueueAction.Handler queues() {
-        return queueExecution;
-    }
-
-    @Override
-    public DeliveryExecution deliveries() {
+    DeliveryExecution deliveries() {
         return deliveries;
     }
 
-    @Override
-    public ElementAction.Handler elements() {
-        return new ElementExecution(this, queueExecution);
-    }
-
-    @Override
-    public LockAction.Handler locks() {
+    LockExecution locks() {
         return new LockExecution(this, now);
     }
 
-    @Override
-    public MapAction.Handler maps() {
-        return mapExecution;
-    }
-
-    @Override
-    public OwnerExecution owners() {
+    OwnerExecution owners() {
         return new OwnerExecution(this, mapExecution);
     }
 
-    @Override
-    public CompositeAction.Handler composites() {
+    private CompositeExecution composites() {
         return new CompositeExecution(this, level, index, now);
     }
 
@@ -480,25 +474,18 @@ return queue == null ? null : QueueState.of(queue);
     }
 
     Outcome run(Command command) {
-        if (command instanceof Command.Execute execute) {
-            return execute(execute);
-        }
-        if (command instanceof Command.Batch batch) {
-            return execute(batch);
-        }
-        if (command instanceof Command.OpenSession open) {
-            return open(open);
-        }
-        if (command instanceof Command.MarkDamaged mark) {
-            return new Outcome.Executed(new DamageExecution(this).mark(mark));
-        }
-        if (command instanceof Command.DropElements drop) {
-            QueueState queue = queue(drop.queue());
-            return new Outcome.Executed(
-                    queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
-        }
-        return close(((Command.CloseSession) command).session());
-    }
+return switch (command) {
+case Command.Batch batch -> execute(batch);
+case Command.Execute execute -> execute(execute);
+case Command.OpenSession open -> open(open);
+case Command.CloseSession close -> close(close.session());
+case Command.MarkDamaged mark -> new Outcome.Executed(new DamageExecution(this).mark(mark));
+case Command.DropElements drop -> {
+QueueState queue = queue(drop.queue());
+yield new Outcome.Executed(queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
+}
+};
+}
 
     private Outcome execute(Command.Execute command) {
         SessionState session = sessions.get(command.session()).getOrNull();
@@ -509,10 +496,8 @@ return queue == null ? null : QueueState.of(queue);
         session = session.settle(command.floor(), command.closed(), command.readEmpty(), this::discard);
         Outcome outcome = deduplicate(session, command.sequence(), command.action());
         if (outcome == null) {
-            SessionState returned = command.action() instanceof ElementAction.ReturnRest rest
-                    ? PolledElements.returnRest(this, session, rest)
-                    : null;
-            Result result = returned == null ? command.action().execute(this) : new Result.Flag(true);
+            SessionState returned = withRestReturned(session, command.action());
+            Result result = returned == null ? run(command.action()) : new Result.Flag(true);
             session = returned == null ? session : returned;
             session = session.executed(command.sequence(), 1, result); // [S1] [S3] stored atomically with the effect
             outcome = new Outcome.Executed(result);
@@ -534,6 +519,11 @@ return queue == null ? null : QueueState.of(queue);
         sessions = sessions.put(command.session(), session);
         return outcome;
     }
+
+/** Returns null unless the action returns elements of one of the session's results. */
+private @Nullable SessionState withRestReturned(SessionState session, Action action) {
+return action instanceof ElementAction.ReturnRest rest ? PolledElements.returnRest(this, session, rest) : null;
+}
 
     private Outcome execute(Command.Batch batch) {
         SessionState session = sessions.get(batch.session()).getOrNull();
@@ -564,7 +554,7 @@ return queue == null ? null : QueueState.of(queue);
                 fanOut = 0;
                 Outcome outcome = isNew ? null : deduplicate(session, sequence, action);
                 if (outcome == null) {
-                    Result result = action.execute(this);
+                    Result result = run(action);
                     if (!isNew) {
                         session = session.executed(sequence, 1, result);
                     }

@@ -8,7 +8,7 @@ import io.ngrid.node.state.lock.Locks;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions on locks [Q29]. */
-final class LockExecution implements LockAction.Handler {
+final class LockExecution {
     private final Execution execution;
     private final long now;
 
@@ -17,8 +17,19 @@ final class LockExecution implements LockAction.Handler {
         this.now = now;
     }
 
-    @Override
-    public Result execute(LockAction.Acquire action) {
+Result run(LockAction action) {
+return switch (action) {
+case LockAction.Check check -> execute(check);
+case LockAction.Renew renew -> execute(renew);
+case LockAction.Acquire acquire -> execute(acquire);
+case LockAction.Release release -> execute(release);
+case LockAction.Await await -> execute(await);
+case LockAction.Break breaking -> execute(breaking);
+case LockAction.RaiseTokens raise -> execute(raise);
+};
+}
+
+    private Result execute(LockAction.Acquire action) {
         if (!isValidLease(action.leaseNanos())
                 || action.lock().length() > LockAction.MAX_TEXT
                 || action.owner().length() > LockAction.MAX_TEXT) {
@@ -58,8 +69,7 @@ final class LockExecution implements LockAction.Handler {
         return new Result.Locked(token, action.leaseNanos());
     }
 
-    @Override
-    public Result execute(LockAction.Await action) {
+    private Result execute(LockAction.Await action) {
         String name = action.acquire().lock();
         String node = execution.caller();
         LockState lock = execution.heldLocks().get(name);
@@ -82,8 +92,7 @@ final class LockExecution implements LockAction.Handler {
         return result;
     }
 
-    @Override
-    public Result execute(LockAction.Renew action) {
+    private Result execute(LockAction.Renew action) {
         if (!isValidLease(action.leaseNanos())) {
             return Execution.invalid("a lease of " + action.leaseNanos() + " ns");
         }
@@ -95,8 +104,7 @@ final class LockExecution implements LockAction.Handler {
         return new Result.Flag(true);
     }
 
-    @Override
-    public Result execute(LockAction.Release action) {
+    private Result execute(LockAction.Release action) {
         LockState lock = held(action.lock(), action.token());
         if (lock != null) {
             Locks locks = execution.heldLocks();
@@ -108,13 +116,11 @@ final class LockExecution implements LockAction.Handler {
         return new Result.Flag(lock != null);
     }
 
-    @Override
-    public Result execute(LockAction.Check action) {
+    private Result execute(LockAction.Check action) {
         return new Result.Flag(held(action.lock(), action.token()) != null);
     }
 
-    @Override
-    public Result execute(LockAction.RaiseTokens action) {
+    Result execute(LockAction.RaiseTokens action) {
         if (action.floor() < 0 || action.floor() > LockAction.MAX_TOKEN_FLOOR) {
             return Execution.invalid("a token floor of " + action.floor());
         }
@@ -123,8 +129,7 @@ final class LockExecution implements LockAction.Handler {
         return new Result.Count(execution.heldLocks().lastToken());
     }
 
-    @Override
-    public Result execute(LockAction.Break action) {
+    private Result execute(LockAction.Break action) {
         LockState lock = execution.heldLocks().get(action.lock());
         if (lock == null
                 || isExpired(lock)

@@ -4,6 +4,7 @@ import io.ngrid.api.MapEvent;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.OwnerAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.SavedEntry;
@@ -22,7 +23,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions on map entries, and expires entries. */
-final class MapExecution implements MapAction.Handler {
+final class MapExecution {
     private static final int EXPIRED = 7;
     private static final int SHOWN_KEY_BYTES = 100;
 
@@ -36,8 +37,22 @@ final class MapExecution implements MapAction.Handler {
         this.now = now;
     }
 
-    @Override
-    public Result execute(MapAction.Put action) {
+Result run(MapAction action) {
+return switch (action) {
+case MapAction.Put put -> execute(put);
+case MapAction.PutWithExpiry put -> execute(put);
+case MapAction.PutWithTtl put -> execute(put);
+case MapAction.Remove remove -> execute(remove);
+case MapAction.Add add -> execute(add);
+case MapAction.PutAll put -> execute(put);
+case MapAction.Touch touch -> execute(touch);
+case MapAction.Hold hold -> execute(hold);
+case MapAction.ClearMap clear -> execute(clear);
+case OwnerAction owned -> execution.owners().run(owned);
+};
+}
+
+    private Result execute(MapAction.Put action) {
         MapState map = execution.map(action.map());
         return map == null ? Execution.unknownMap(action.map()) : put(map, action, 0, keepsDeadline(map, action));
     }
@@ -49,8 +64,7 @@ final class MapExecution implements MapAction.Handler {
                 && map.settings().ttl() == null;
     }
 
-    @Override
-    public Result execute(MapAction.PutWithTtl action) {
+    private Result execute(MapAction.PutWithTtl action) {
         long ttlNanos = action.ttlNanos();
         if (ttlNanos < 1 || ttlNanos > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("a time to live of " + ttlNanos + " ns");
@@ -59,8 +73,7 @@ final class MapExecution implements MapAction.Handler {
         return map == null ? Execution.unknownMap(action.put().map()) : put(map, action.put(), ttlNanos, false);
     }
 
-    @Override
-    public Result execute(MapAction.PutWithExpiry action) {
+    private Result execute(MapAction.PutWithExpiry action) {
         if (action.ttlNanos() < 0 || action.ttlNanos() > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.invalid("a time to live of " + action.ttlNanos() + " ns");
         }
@@ -70,38 +83,32 @@ final class MapExecution implements MapAction.Handler {
                 : put(map, action.put(), action.ttlNanos(), action.keep());
     }
 
-    @Override
-    public Result execute(MapAction.PutAll action) {
+    private Result execute(MapAction.PutAll action) {
         MapState map = execution.map(action.map());
         return map == null ? Execution.unknownMap(action.map()) : putAll(map, action);
     }
 
-    @Override
-    public Result execute(MapAction.Remove action) {
+    private Result execute(MapAction.Remove action) {
         MapState map = execution.map(action.map());
         return map == null ? Execution.unknownMap(action.map()) : remove(map, action);
     }
 
-    @Override
-    public Result execute(MapAction.ClearMap action) {
+    private Result execute(MapAction.ClearMap action) {
         MapState map = execution.map(action.map());
         return map == null ? Execution.unknownMap(action.map()) : clear(map);
     }
 
-    @Override
-    public Result execute(RestoreAction.PutEntries action) {
+    Result execute(RestoreAction.PutEntries action) {
         MapState map = execution.map(action.map());
         return map == null ? Execution.unknownMap(action.map()) : restore(map, action.entries());
     }
 
-    @Override
-    public Result execute(MapAction.Hold action) {
+    Result execute(MapAction.Hold action) {
         Result result = execute(new MapAction.PutWithTtl(action.put(), action.ttlNanos()));
         return result instanceof Result.Previous previous ? new Result.Count(previous.done() ? index : 0) : result;
     }
 
-    @Override
-    public Result execute(MapAction.Touch action) {
+    private Result execute(MapAction.Touch action) {
         for (Lease lease : action.leases()) {
             if (lease.nanos() < 1 || lease.nanos() > DeliveryAction.MAX_DELAY_NANOS) {
                 return Execution.invalid("a time to live of " + lease.nanos() + " ns");
@@ -128,8 +135,7 @@ final class MapExecution implements MapAction.Handler {
         return new Result.Touched(List.copyOf(missed));
     }
 
-    @Override
-    public Result execute(MapAction.Add action) {
+    private Result execute(MapAction.Add action) {
         MapState map = execution.map(action.map());
         StoredValue before = map == null ? null : execution.entry(map, new ByteKey(action.key()));
         Long current = before == null ? Long.valueOf(0) : before.asCounter();

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** Executes the actions on the owners of held entries, and ends their entries [Q55]. */
-final class OwnerExecution implements OwnerAction.Handler {
+final class OwnerExecution {
     private final Execution execution;
     private final MapExecution entries;
     private final long now;
@@ -32,8 +32,15 @@ final class OwnerExecution implements OwnerAction.Handler {
         this.now = execution.now();
     }
 
-    @Override
-    public Result execute(OwnerAction.Hold action) {
+Result run(OwnerAction action) {
+return switch (action) {
+case OwnerAction.Renew renew -> execute(renew);
+case OwnerAction.Hold hold -> execute(hold);
+case OwnerAction.Release release -> execute(release);
+};
+}
+
+    private Result execute(OwnerAction.Hold action) {
         EntryLeases.Owner owner = action.owner();
         if (!isValid(owner, owner.leaseNanos())) {
             return invalidLease();
@@ -52,8 +59,7 @@ final class OwnerExecution implements OwnerAction.Handler {
         return result;
     }
 
-    @Override
-    public Result execute(OwnerAction.Renew action) {
+    private Result execute(OwnerAction.Renew action) {
         if (!action.renewals().stream().allMatch(renewal -> isValid(renewal.owner(), renewal.nanos()))) {
             return invalidLease();
         }
@@ -99,8 +105,7 @@ final class OwnerExecution implements OwnerAction.Handler {
         return after;
     }
 
-    @Override
-    public Result execute(OwnerAction.Release action) {
+    private Result execute(OwnerAction.Release action) {
         MapState map = execution.map(action.map());
         Owner owner = map == null ? null : map.owners().byId().get(action.owner());
         if (map != null && owner != null) {

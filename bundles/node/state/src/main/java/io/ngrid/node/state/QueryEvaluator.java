@@ -25,76 +25,66 @@ final class QueryEvaluator {
     private QueryEvaluator() {}
 
     static Answer answer(GridState state, Query query, int pageBytes) {
-        if (query instanceof Query.OnMap onMap) {
-            MapState map = state.map(onMap.map());
-            return map == null
-                    ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(onMap.map()))
-                    : answer(state, map, query, pageBytes);
-        }
-        String name = ((Query.OnQueue) query).queue();
-        ReadOnlyQueue queue = state.queue(name);
-        return queue == null
-                ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(name))
-                : answer(state, queue, query);
-    }
+return switch (query) {
+case Query.OnMap read -> {
+MapState map = state.map(read.map());
+yield map == null ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(read.map())) : answer(state, map, read, pageBytes);
+}
+case Query.OnQueue read -> {
+ReadOnlyQueue queue = state.queue(read.queue());
+yield queue == null ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(read.queue())) : answer(state, queue, read);
+}
+};
+}
 
-    private static Answer answer(GridState state, MapState map, Query query, int pageBytes) {
-        if (query instanceof Query.SmallMap small) {
-            return isSmall(map)
-                    ? page(map, new Query.MapPage(small.map(), null, MAX_ANSWER), Integer.MAX_VALUE)
-                    : new Answer.Count(state.appliedIndex());
-        } else if (query instanceof Query.Get get) {
-            StoredValue value = map.entries().get(new ByteKey(get.key()));
-            return value == null || state.expiry().isExpired(value, state.time(), state.level())
+    private static Answer answer(GridState state, MapState map, Query.OnMap query, int pageBytes) {
+        return switch (query) {
+case Query.Get get -> {
+StoredValue value = map.entries().get(new ByteKey(get.key()));
+            yield value == null || state.expiry().isExpired(value, state.time(), state.level())
                     ? new Answer.Value(null, 0)
                     : new Answer.Value(value.value(), value.version());
-        }
-        return query instanceof Query.MapSize
-                ? new Answer.Count(map.size())
-                : page(map, (Query.MapPage) query, pageBytes);
-    }
+}
+case Query.SmallMap small -> isSmall(map)
+                    ? page(map, new Query.MapPage(small.map(), null, MAX_ANSWER), Integer.MAX_VALUE)
+                    : new Answer.Count(state.appliedIndex());
+case Query.MapSize _ -> new Answer.Count(map.size());
+case Query.MapPage page -> page(map, page, pageBytes);
+};
+}
 
-    private static Answer answer(GridState state, ReadOnlyQueue queue, Query query) {
-        if (query instanceof Query.QueueSize) {
-            return new Answer.Count(queue.size());
-        } else if (query instanceof Query.Drainable) {
-            return new Answer.Count(queue.size() + queue.held().blocked());
-        } else if (query instanceof Query.Browse browse) {
-            return browse.offset() < 0
+    private static Answer answer(GridState state, ReadOnlyQueue queue, Query.OnQueue query) {
+        return switch (query) {
+case Query.QueueSize _ -> new Answer.Count(queue.size());
+case Query.Drainable _ -> new Answer.Count(queue.size() + queue.held().blocked());
+case Query.Browse browse -> browse.offset() < 0
                     ? invalid("an offset of " + browse.offset())
                     : browse.max() < 1
                             ? invalid("at most " + browse.max() + " elements")
                             : new Answer.Elements(
                                     queue.created(),
                                     queue.inDeliveryOrder(browse.offset(), Math.min(browse.max(), MAX_ANSWER)));
-        } else if (query instanceof Query.Head) {
-            long head = Turns.head(queue, state.time());
-            return new Answer.Elements(queue.created(), head == Turns.NONE ? List.of() : List.of(head));
-        } else if (query instanceof Query.BrowseFrom browse) {
-            return from(queue, browse.sequence(), browse.max());
-        } else if (query instanceof Query.BrowseAfter browse) {
-            return after(queue, browse);
-        } else if (query instanceof Query.QueueInfo) {
-            return new Answer.Queue(queue.settings(), queue.size());
-        } else if (query instanceof Query.Listing listing) {
-            return listing.max() < 1
+case Query.Head _ -> {
+long head = Turns.head(queue, state.time());
+            yield new Answer.Elements(queue.created(), head == Turns.NONE ? List.of() : List.of(head));
+}
+case Query.BrowseFrom browse -> from(queue, browse.sequence(), browse.max());
+case Query.BrowseAfter browse -> after(queue, browse);
+case Query.QueueInfo _ -> new Answer.Queue(queue.settings(), queue.size());
+case Query.Listing listing -> listing.max() < 1
                     ? invalid("at most " + listing.max() + " elements")
                     : ElementQueries.list(state, queue, listing);
-        } else if (query instanceof Query.Delayed delayed) {
-            return delayed.max() < 1
+case Query.Delayed delayed -> delayed.max() < 1
                     ? invalid("at most " + delayed.max() + " elements")
                     : ElementQueries.delayed(state, queue, delayed);
-        } else if (query instanceof Query.Chosen chosen) {
-            return ElementQueries.chosen(state, queue, chosen);
-        } else if (query instanceof Query.StackTrace) {
-            return new Answer.Value(null, 0); // PendingReasons adds it
-        } else if (query instanceof Query.Paused) {
-            return new Answer.Count(queue.isPaused() ? 1 : 0);
-        } else if (query instanceof Query.Deliveries) {
-            return DeliveryQueries.deliveries(state, queue);
-        }
-        return DeliveryQueries.letters(state, queue, (Query.DeadLetters) query);
-    }
+case Query.Chosen chosen -> ElementQueries.chosen(state, queue, chosen);
+case Query.StackTrace _ -> new Answer.Value(null, 0); // PendingReasons adds it
+
+case Query.Paused _ -> new Answer.Count(queue.isPaused() ? 1 : 0);
+case Query.Deliveries _ -> DeliveryQueries.deliveries(state, queue);
+case Query.DeadLetters letters -> DeliveryQueries.letters(state, queue, letters);
+};
+}
 
     private static Answer from(ReadOnlyQueue queue, long sequence, int max) {
         if (max < 1) {

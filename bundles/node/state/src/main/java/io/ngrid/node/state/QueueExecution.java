@@ -29,7 +29,7 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions that append, poll, move and clear elements. */
-final class QueueExecution implements QueueAction.Handler {
+final class QueueExecution {
     /** Upper bound on the elements that one poll returns. */
     static final int MAX_POLL = 10_000;
 
@@ -46,25 +46,32 @@ final class QueueExecution implements QueueAction.Handler {
         this.now = now;
     }
 
-    @Override
-    public Result execute(QueueAction.Offer action) {
+Result run(QueueAction action) {
+return switch (action) {
+case QueueAction.Offer offer -> execute(offer);
+case QueueAction.OfferWith offer -> execute(offer);
+case QueueAction.Poll poll -> execute(poll);
+case QueueAction.OfferDelayed offer -> execute(offer);
+case QueueAction.Move move -> execute(move);
+case QueueAction.Clear clear -> execute(clear);
+};
+}
+
+    private Result execute(QueueAction.Offer action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : offer(queue, action.bodies(), 0);
     }
 
-    @Override
-    public Result execute(QueueAction.OfferDelayed action) {
+    private Result execute(QueueAction.OfferDelayed action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : offer(queue, action);
     }
 
-    @Override
-    public Result execute(QueueAction.OfferWith action) {
+    Result execute(QueueAction.OfferWith action) {
         return keyed().offer(action);
     }
 
-    @Override
-    public Result execute(RestoreAction.AddKeys action) {
+    Result execute(RestoreAction.AddKeys action) {
         return keyed().restore(action);
     }
 
@@ -72,28 +79,24 @@ final class QueueExecution implements QueueAction.Handler {
         return new KeyedOffers(execution, this, level, now);
     }
 
-    @Override
-    public Result execute(QueueAction.Poll action) {
+    private Result execute(QueueAction.Poll action) {
         QueueState queue = action.max() < 1 // a rejected action has no effect
                 ? execution.queue(action.queue())
                 : execution.deliveries().withoutExpired(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : poll(queue, action.max());
     }
 
-    @Override
-    public Result execute(QueueAction.Clear action) {
+    private Result execute(QueueAction.Clear action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : clear(queue);
     }
 
-    @Override
-    public Result execute(RestoreAction.AddElements action) {
+    Result execute(RestoreAction.AddElements action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : restore(queue, action.elements());
     }
 
-    @Override
-    public Result execute(QueueAction.Move action) {
+    private Result execute(QueueAction.Move action) {
         QueueState from = execution.queue(action.from());
         QueueState to = execution.queue(action.to());
         return from == null || to == null

@@ -12,15 +12,18 @@ import org.jspecify.annotations.Nullable;
 record SettingsGrowth(ReadOnlyQueue queue, long bytes) {
     /** Returns null unless the action changes an existing queue, and would add memory if all its settings applied. */
     static @Nullable SettingsGrowth atMost(GridState state, Action action) {
-        QueueSettings requested = switch (action) {
-            case CatalogAction.DefineQueue command -> command.settings();
-            case DeclarationAction.DeclareQueue declaration -> declaration.settings();
-            default -> null;
-        };
+        QueueSettings requested = requested(action);
         ReadOnlyQueue queue = requested == null ? null : state.queue(requested.name());
         // A fair queue has the turns of its keys already.
         return requested == null || queue == null || queue.isFair() ? null : between(queue, QueueState.of(queue).with(requested));
     }
+
+private static @Nullable QueueSettings requested(Action action) {
+if (action instanceof CatalogAction.DefineQueue command) {
+return command.settings();
+}
+return action instanceof DeclarationAction.DeclareQueue declaration ? declaration.settings() : null;
+}
 
     /** Returns null if the action adds no memory after all, because it is refused or repeats a declaration. */
     @Nullable

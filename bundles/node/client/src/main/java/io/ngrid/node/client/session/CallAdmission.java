@@ -4,11 +4,14 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.OwnerAction;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.GatewayClaims;
 import java.util.HashMap;
 import java.util.List;
@@ -245,17 +248,15 @@ final class CallAdmission {
 
     /** Names the queue or map of the actions that can be large. All other calls take one turn together. */
     private static String target(Action action) {
-        if (action instanceof CompositeAction.Idempotent once) {
-            return target(once.action());
-        } else if (action instanceof CompositeAction.Atomically step) {
-            return firstTarget(step.steps());
-        } else if (action instanceof CompositeAction.OfferEach each) {
-            return firstTarget(each.offers());
-        } else if (action instanceof MapAction write) {
-            return "map " + write.map();
-        }
-        return action instanceof QueueAction.Adding offer ? offer.queue() : "";
-    }
+        return switch (action) {
+case CompositeAction.Idempotent once -> target(once.action());
+case CompositeAction.Atomically step -> firstTarget(step.steps());
+case CompositeAction.OfferEach each -> firstTarget(each.offers());
+case MapAction write -> "map " + write.map();
+case QueueAction.Adding offer -> offer.queue();
+case DeliveryAction _, QueueAction _, CompositeAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> "";
+};
+}
 
     private static String firstTarget(List<? extends Action> parts) {
         return parts.stream()

@@ -168,7 +168,8 @@ public final class ClientProxy {
         } else {
             completer.track(call);
             batcher.onSubmitted(call, writes.queuedCount() + reads.queuedCount() == 0, now);
-            if (call instanceof PendingWrite write) {
+            switch (call) {
+case PendingWrite write -> {
                 write.waitsFirst = false;
                 writes.add(write);
                 if (renews && connection.canSend()) {
@@ -179,8 +180,8 @@ public final class ClientProxy {
                 if (follower != null) {
                     retry(follower, 0);
                 }
-            } else if (call instanceof PendingRead read) {
-                reads.add(read);
+            }
+case PendingRead read -> reads.add(read);
             }
             flush();
         }
@@ -389,35 +390,47 @@ public final class ClientProxy {
         if (connection.isClosed()) {
             return;
         }
-        if (response instanceof Response.Opened opened) {
-            if (opened.session().equals(writes.session())) {
-                handshake.onOpened();
-                completer.backlog.onOutageEnded(lastId);
-            }
-        } else if (response instanceof Response.Executed executed) {
-            completer.releasesFor(executed, now).forEach(release -> submit(release, now));
+        switch (response) {
+case Response.Results results -> onResults(results.session(), results.first(), results.results());
+case Response.Executed executed -> {
+completer.releasesFor(executed, now).forEach(release -> submit(release, now));
             onExecuted(
                     writes.onResponse(executed.session(), executed.sequence(), now),
                     executed.result(),
                     executed.bodies());
-        } else if (response instanceof Response.Results results) {
-            onResults(results.session(), results.first(), results.results());
-        } else if (response instanceof Response.Part part) {
-            PendingWrite write = writes.inFlight(part.session(), part.sequence());
+}
+case Response.Answered answered -> {
+PendingRead read = reads.inFlight(answered.read());
+            if (read != null) {
+                reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
+                completer.succeed(
+                        read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
+            }
+}
+case Response.Wake wake -> onWake(wake);
+case Response.Opened opened -> {
+if (opened.session().equals(writes.session())) {
+                handshake.onOpened();
+                completer.backlog.onOutageEnded(lastId);
+            }
+}
+case Response.Part part -> {
+PendingWrite write = writes.inFlight(part.session(), part.sequence());
             if (write != null && !write.returning) {
                 onPart(write, part);
             }
-        } else if (response instanceof Response.Unreadable unreadable) {
-            PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
+}
+case Response.Unreadable unreadable -> {
+PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
             if (write != null && write.consumes()) {
                 write.unreadable = write.unreadable.with(unreadable.elements());
                 write.parts.clear();
                 writes.resendSoon(write, now);
             }
-        } else if (response instanceof Response.ReadEmpty empty) {
-            onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
-        } else if (response instanceof Response.Settled settled) {
-            PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
+}
+case Response.ReadEmpty empty -> onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
+case Response.Settled settled -> {
+PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
             if (write != null) {
                 completer.fail(
                         write,
@@ -425,32 +438,27 @@ public final class ClientProxy {
                                 "outcome unknown: the leader could not return the result; see its log"),
                         now);
             }
-        } else if (response instanceof Response.Gap gap) {
-            PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
+}
+case Response.Gap gap -> {
+PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
             if (write != null && gap.from() <= gap.sequence()) {
                 writes.onGap(write, gap.from(), now);
             }
-        } else if (response instanceof Response.SessionUnknown unknown) {
-            if (unknown.session().equals(writes.session())) {
+}
+case Response.SessionUnknown unknown -> {
+if (unknown.session().equals(writes.session())) {
                 onSessionExpired();
             }
-        } else if (response instanceof Response.NotExecuted rejected) {
-            onRejected(rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
-        } else if (response instanceof Response.Answered answered) {
-            PendingRead read = reads.inFlight(answered.read());
-            if (read != null) {
-                reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
-                completer.succeed(
-                        read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
-            }
-        } else if (response instanceof Response.NotAnswered rejected) {
-            PendingRead read = reads.inFlight(rejected.read());
+}
+case Response.NotExecuted rejected -> onRejected(rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
+case Response.NotAnswered rejected -> {
+PendingRead read = reads.inFlight(rejected.read());
             if (read != null) {
                 reads.onRejected(read, new Rejection(rejected.reason(), rejected.message()), now);
             }
-        } else if (response instanceof Response.Wake wake) {
-            onWake(wake);
-        }
+}
+case Response.Abridged _ -> {} // ReplicaBodies passes it on with its bodies
+}
         flush();
     }
 
@@ -490,11 +498,11 @@ public final class ClientProxy {
             return;
         }
         now = nowNanos;
-        if (outcome instanceof Outcome.Batch batch) {
-            onResults(operations.session(), batch.first(), batch.parts());
-        } else if (outcome instanceof Outcome.Executed executed) {
-            onExecuted(writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
-        }
+        switch (outcome) {
+case Outcome.Batch batch -> onResults(operations.session(), batch.first(), batch.parts());
+case Outcome.Executed executed -> onExecuted(writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
+case Outcome.Opened _, Outcome.Settled _, Outcome.Gap _, Outcome.SessionUnknown _ -> {} // the leader reports these
+}
         flush();
     }
 

@@ -68,17 +68,21 @@ public final class ReplicaBodies {
 
     /** Handles any response of the leader. Those without elements never wait, as on the leader [R8]. */
     public void onResponse(Response response) {
-        if (response instanceof Response.Abridged
-                || response instanceof Response.Part
-                || response instanceof Response.Unreadable
-                || (response instanceof Response.Executed executed
-                        && !executed.result().elements().isEmpty())) {
+        if (hasElements(response)) {
             arrivals.add(new Arrival(response, host.now() + MAX_WAIT_NANOS));
             advance();
         } else {
             host.deliver(response);
         }
     }
+
+private static boolean hasElements(Response response) {
+return switch (response) {
+case Response.Executed executed -> !executed.result().elements().isEmpty();
+case Response.Abridged _, Response.Part _, Response.Unreadable _ -> true;
+case Response.Results _, Response.Opened _, Response.ReadEmpty _, Response.Settled _, Response.Gap _, Response.SessionUnknown _, Response.NotExecuted _, Response.Answered _, Response.NotAnswered _, Response.Wake _ -> false;
+};
+}
 
     /** Must be called after the replica or the proxy has made progress. Returns when it is due at the latest. */
     public long tick() {

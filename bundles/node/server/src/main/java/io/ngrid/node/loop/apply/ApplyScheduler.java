@@ -153,11 +153,13 @@ public final class ApplyScheduler {
         } catch (IllegalArgumentException e) {
             return false; // a malformed command has no effect
         }
-        if (command instanceof Command.Batch batch) { // the actions of a step have the same destination
-            return batch.steps().stream().anyMatch(step -> FanOut.publishes(step.action(0)));
-        }
-        return command instanceof Command.Execute execute && FanOut.publishes(execute.action());
-    }
+        return switch (command) {
+// The actions of a step have the same destination.
+case Command.Batch batch -> batch.steps().stream().anyMatch(step -> FanOut.publishes(step.action(0)));
+case Command.Execute execute -> FanOut.publishes(execute.action());
+case Command.OpenSession _, Command.CloseSession _, Command.DropElements _, Command.MarkDamaged _ -> false;
+};
+}
 
     private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, ChangedNames names) {
         if (stopped) {

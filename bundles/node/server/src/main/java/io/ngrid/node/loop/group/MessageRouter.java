@@ -5,11 +5,18 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.BodyResponse;
+import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.ClockReport;
+import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
+import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.LeadershipTransfer;
 import io.ngrid.spi.message.LearnerNotice;
+import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
+import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
@@ -73,13 +80,15 @@ final class MessageRouter {
 
     private void route(Member from, Message message) {
         state.recordContact(from);
-        if (message instanceof ReplicationRequest request) {
-            if (request.epoch() >= state.epoch) {
+        switch (message) {
+case ReplicationRequest request -> {
+if (request.epoch() >= state.epoch) {
                 election.handle(new ElectionEvent.LeaderSeen(from, request.epoch()));
             }
             replication.handle(new ReplicationEvent.Requested(from, request));
-        } else if (message instanceof ReplicationAck ack) {
-            context.rollbacks().onAck(from, ack);
+}
+case ReplicationAck ack -> {
+context.rollbacks().onAck(from, ack);
             if (ack.accepted() && state.role != null) {
                 context.fsyncs().acknowledgedByFollower(ack.index(), state.now);
             }
@@ -87,33 +96,33 @@ final class MessageRouter {
                 election.handle(new ElectionEvent.EpochSeen(ack.epoch()));
             }
             replication.handle(new ReplicationEvent.Acked(from, ack));
-        } else if (message instanceof LogFetch fetch) {
-            replication.handle(new ReplicationEvent.FetchReceived(from, fetch));
-        } else if (message instanceof SnapshotChunk chunk) {
-            if (isCurrentLeader(from, chunk.epoch()) && state.role == null) {
+}
+case Heartbeat heartbeat -> {
+election.handle(new ElectionEvent.Received(from, heartbeat));
+context.votes().whenDurable(() -> onHeartbeat(from, heartbeat));
+}
+case LogFetch fetch -> replication.handle(new ReplicationEvent.FetchReceived(from, fetch));
+case SnapshotChunk chunk -> {
+if (isCurrentLeader(from, chunk.epoch()) && state.role == null) {
                 snapshots.received(from, chunk);
             }
-        } else if (message instanceof SnapshotAck ack) {
-            if (state.role != null) {
+}
+case SnapshotAck ack -> {
+if (state.role != null) {
                 state.role.snapshots.acked(from, ack, state.now);
             }
-        } else if (message instanceof BodyRequest request) {
-            context.repairer().received(from, request);
-        } else if (message instanceof BodyResponse response) {
-            context.repairer().received(from, response);
-        } else if (message instanceof LearnerNotice notice) {
-            onLearnerNotice(from, notice.kind());
-        } else if (message instanceof ClockReport report) {
-            time.received(from, report, state.now);
-        } else {
-            if (message instanceof ElectionResponse response) {
-                time.received(from, response);
-            }
-            election.handle(new ElectionEvent.Received(from, message));
-            if (message instanceof Heartbeat heartbeat) {
-                context.votes().whenDurable(() -> onHeartbeat(from, heartbeat));
-            }
-        }
+}
+case BodyRequest request -> context.repairer().received(from, request);
+case BodyResponse response -> context.repairer().received(from, response);
+case LearnerNotice notice -> onLearnerNotice(from, notice.kind());
+case ClockReport report -> time.received(from, report, state.now);
+case ElectionResponse response -> {
+time.received(from, response);
+election.handle(new ElectionEvent.Received(from, response));
+}
+case ElectionRequest _, LeadershipTransfer _, LogEntries _ -> election.handle(new ElectionEvent.Received(from, message));
+case ClientRequest _, ClientResponse _, FormationNotice _, ManagementMessage _, StorageHistories _ -> throw new IllegalStateException("not a message for the cores: " + message.getClass());
+}
     }
 
     /** [M12] A learner that is too small counts as disconnected, so that no log is retained for it. It reconnects when it resumes. */

@@ -165,13 +165,21 @@ public final class LeaderRequests {
 
     public void request(Member from, Request request, long now) {
         gate.setTime(now);
-        if (request instanceof Request.Interest interest) {
-            wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
-            dispatchWakes(now);
-        } else if (request instanceof Request.Decline decline) {
-            wakes.complete(decline.wake());
-            dispatchWakes(now);
-        } else if (suspension != null) {
+switch (request) {
+case Request.Batch _, Request.Write _, Request.Read _, Request.Open _ -> admit(from, request, now);
+case Request.Interest interest -> {
+wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
+dispatchWakes(now);
+}
+case Request.Decline decline -> {
+wakes.complete(decline.wake());
+dispatchWakes(now);
+}
+}
+}
+
+private void admit(Member from, Request request, long now) {
+if (suspension != null) {
             reject(from, request, suspension);
         } else if (log.awaitsVoters()) {
             reject(from, request, AWAITS_VOTERS);
@@ -207,17 +215,18 @@ public final class LeaderRequests {
     }
 
     private void propose(Member from, Request request) {
-        if (request instanceof Request.Open open) {
-            open(from, open);
-        } else if (request instanceof Request.Write write) {
-            writes.write(from, write, state);
-        } else if (request instanceof Request.Batch batch) {
-            if (batch.command().isExclusive() && admission.tracksExchanges(state)) {
+        switch (request) {
+case Request.Batch batch -> {
+if (batch.command().isExclusive() && admission.tracksExchanges(state)) {
                 writes.write(from, batch.writes().getFirst(), state);
             } else {
                 writes.write(from, batch, state);
             }
-        }
+}
+case Request.Write write -> writes.write(from, write, state);
+case Request.Open open -> open(from, open);
+case Request.Read _, Request.Interest _, Request.Decline _ -> {} // they change no state
+}
     }
 
     /** A session that is already open needs no entry, so reconnecting writes nothing. */
@@ -250,15 +259,13 @@ public final class LeaderRequests {
     }
 
     private void reject(Member to, Request request, Rejection rejection) {
-        if (request instanceof Request.Open open) {
-            out.respond(to, rejection.toResponse(open.session(), 0));
-        } else if (request instanceof Request.Write write) {
-            writes.reject(to, write, rejection);
-        } else if (request instanceof Request.Batch batch) {
-            batch.writes().forEach(write -> writes.reject(to, write, rejection));
-        } else if (request instanceof Request.Read read) {
-            out.respond(to, new Response.NotAnswered(read.read(), rejection.reason(), rejection.message()));
-        }
+        switch (request) {
+case Request.Open open -> out.respond(to, rejection.toResponse(open.session(), 0));
+case Request.Write write -> writes.reject(to, write, rejection);
+case Request.Batch batch -> batch.writes().forEach(write -> writes.reject(to, write, rejection));
+case Request.Read read -> out.respond(to, new Response.NotAnswered(read.read(), rejection.reason(), rejection.message()));
+case Request.Interest _, Request.Decline _ -> {} // they have no response
+}
     }
 
     /** Ends an event loop iteration. Its writes are appended as one batch [R4], and its reads share one round [L1]. */

@@ -15,14 +15,13 @@ public final class NotLeaderResponder {
     private NotLeaderResponder() {}
 
     public static void reject(Member from, Request request, LeaderRequests.Out out) {
-        if (request instanceof Request.Write write) {
-            out.respond(
+        switch (request) {
+case Request.Write write -> out.respond(
                     from,
                     new Response.NotExecuted(write.session(), write.sequence(), RejectReason.NOT_LEADER, MESSAGE));
-        } else if (request instanceof Request.Batch batch) {
-            batch.writes().forEach(write -> reject(from, write, out));
-        } else if (request instanceof Request.Read read) {
-            out.respond(from, new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, MESSAGE));
-        }
+case Request.Batch batch -> batch.writes().forEach(write -> reject(from, write, out));
+case Request.Read read -> out.respond(from, new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, MESSAGE));
+case Request.Open _, Request.Interest _, Request.Decline _ -> {} // the proxy repeats what the next leader needs
+}
     }
 }

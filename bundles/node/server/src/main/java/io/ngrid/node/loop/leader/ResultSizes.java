@@ -2,10 +2,16 @@ package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Footprint;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.StateView;
 import io.ngrid.node.rpc.SizeLimits;
@@ -32,14 +38,16 @@ final class ResultSizes {
 
     /** The size of a stored result. Leased elements are omitted, because the memory budget bounds their number [Q33]. */
     static long of(Result result) {
-        if (result instanceof Result.Polled polled) {
-            return ITEM_BYTES * polled.sequences().size();
-        } else if (result instanceof Result.OfferedEach each) {
-            return ITEM_BYTES * each.offers().size();
-        }
-        byte[] value = result instanceof Result.Previous previous ? previous.value() : null;
-        return value == null ? 0 : value.length;
-    }
+return switch (result) {
+case Result.Flag _, Result.Received _, Result.Offered _, Result.Step _, Result.Done _, Result.MapCreated _, Result.Declared _, Result.Count _, Result.Touched _, Result.Locked _, Result.Redriven _, Result.Failed _ -> 0;
+case Result.Polled polled -> ITEM_BYTES * polled.sequences().size();
+case Result.OfferedEach each -> ITEM_BYTES * each.offers().size();
+case Result.Previous previous -> {
+byte[] value = previous.value();
+yield value == null ? 0 : value.length;
+}
+};
+}
 
     /** The size of the result of a write in a batch. A batch puts each key once, but many conditional removals can fail and return that value. */
     long expected(GridState state, Action action, long largestEarlierPut) {
@@ -49,19 +57,18 @@ final class ResultSizes {
 
     /** The size of the result, if the action follows all earlier proposals. */
     long expected(GridState state, Action action) {
-        if (action instanceof MapAction.OnKey write) {
-
-            Unapplied coming = unapplied.isEmpty()
+        return switch (action) {
+case MapAction.OnKey write -> {
+Unapplied coming = unapplied.isEmpty()
                     ? null
                     : unapplied.get(new Footprint.Entry(write.map(), new ByteKey(write.key())));
-            return Math.max(state.previousBytes(write), coming == null ? 0 : coming.bytes);
-        } else if (action instanceof QueueAction.Poll poll) {
-            return ITEM_BYTES * Math.min(poll.max(), state.readyCount(poll.queue()));
-        }
-        return action instanceof CompositeAction.OfferEach each
-                ? ITEM_BYTES * each.offers().size()
-                : 0;
-    }
+            yield Math.max(state.previousBytes(write), coming == null ? 0 : coming.bytes);
+}
+case QueueAction.Poll poll -> ITEM_BYTES * Math.min(poll.max(), state.readyCount(poll.queue()));
+case CompositeAction.OfferEach each -> ITEM_BYTES * each.offers().size();
+case DeliveryAction _, QueueAction _, CompositeAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> 0;
+};
+}
 
     /** Notes the large values that an action of a proposal writes. */
     void proposed(Action action, Proposal proposal) {
