@@ -253,28 +253,36 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
         Frame frame = retained.receive(received.frame());
         switch (frame) {
-case Frame.Payload payload when stage == Stage.OPEN && isAllowed(payload.message()) -> mesh.received(this, payload.message());
-case PeerUpdate update when stage == Stage.OPEN && !isBulk() -> mesh.onPeerUpdate(update);
-case Handshake handshake when stage == Stage.GREETING -> onHandshake(handshake);
-case Ready ready when stage == Stage.AGREED -> mesh.ready(this, ready.decision());
-case Refused refused when stage != Stage.OPEN -> {
-if (snapshotPeer == null) {
-                mesh.refused(
-                        source() + " there",
-                        new Refusal(
-                                refused.kind(),
-                                address(),
-                                refused.node().equals(ANONYMOUS) ? null : refused.node(),
-                                refused.cluster(),
-                                refused.voters(),
-                                refused.reason()));
+            case Frame.Payload payload
+            when stage == Stage.OPEN && isAllowed(payload.message()) -> mesh.received(this, payload.message());
+            case PeerUpdate update when stage == Stage.OPEN && !isBulk() -> mesh.onPeerUpdate(update);
+            case Handshake handshake when stage == Stage.GREETING -> onHandshake(handshake);
+            case Ready ready when stage == Stage.AGREED -> mesh.ready(this, ready.decision());
+            case Refused refused
+            when stage != Stage.OPEN -> {
+                if (snapshotPeer == null) {
+                    mesh.refused(
+                            source() + " there",
+                            new Refusal(
+                                    refused.kind(),
+                                    address(),
+                                    refused.node().equals(ANONYMOUS) ? null : refused.node(),
+                                    refused.cluster(),
+                                    refused.voters(),
+                                    refused.reason()));
+                }
+                close("refused by the other end");
             }
-            close("refused by the other end");
-}
-case Frame.Payload _, PeerUpdate _, Handshake _, Ready _, Refused _, RetainedRequest _, AbridgedReplication _ -> throw new FrameException(
-                    "a " + frame.getClass().getSimpleName() + " frame is not allowed at stage " + stage);
-
-}
+            case Frame.Payload _,
+                    PeerUpdate _,
+                    Handshake _,
+                    Ready _,
+                    Refused _,
+                    RetainedRequest _,
+                    AbridgedReplication _ ->
+                throw new FrameException(
+                        "a " + frame.getClass().getSimpleName() + " frame is not allowed at stage " + stage);
+        }
     }
 
     @Override

@@ -225,6 +225,33 @@ record ArchitectureRules(String base) {
                 .notBeAssignableTo(Iterable.class);
     }
 
+    /** Only the state machine can change a queue. All other code sees a {@code ReadOnlyQueue}. */
+    ArchRule readOnlyQueues() {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage(within("node.state"))
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName(base + ".node.state.queue.QueueState");
+    }
+
+    /** A method that distinguishes the subtypes of a sealed type uses a switch without a default, so that the compiler reports a new one. */
+    ArchRule exhaustiveDispatch() {
+        return classes().should(new ArchCondition<>("dispatch on sealed types with exhaustive switches") {
+            private SealedDispatch dispatch = new SealedDispatch(List.of());
+
+            @Override
+            public void init(Collection<JavaClass> all) {
+                dispatch = new SealedDispatch(all);
+            }
+
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                dispatch.violationsOf(type).forEach(text -> events.add(SimpleConditionEvent.violated(type, text)));
+            }
+        });
+    }
+
     /** No packages of a module depend on each other in a cycle. A package and its subpackage count as two. */
     ArchRule acyclicPackages(String module) {
         return slices().matching(base + ".(**)")

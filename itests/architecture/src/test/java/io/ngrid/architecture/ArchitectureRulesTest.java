@@ -166,6 +166,34 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void onlyTheStateMachineChangesQueues() {
+        RULES.readOnlyQueues().check(BUNDLES);
+    }
+
+    @Test
+    void detectsQueueStateOutsideTheStateMachine() {
+        assertThat(violations(PLANTED_RULES.readOnlyQueues(), PLANTED))
+                .singleElement()
+                .asString()
+                .contains("QueueWriter");
+    }
+
+    @Test
+    void sealedTypesAreDispatchedExhaustively() {
+        RULES.exhaustiveDispatch().check(BUNDLES);
+    }
+
+    @Test
+    void detectsDispatchThatWouldIgnoreANewSubtype() {
+        assertThat(violations(PLANTED_RULES.exhaustiveDispatch(), PLANTED))
+                .satisfiesExactlyInAnyOrder(
+                        violation -> assertThat(violation).contains("Shapes.byChain has a chain"),
+                        violation -> assertThat(violation).contains("Shapes.byDefault has a switch with a default"),
+                        violation ->
+                                assertThat(violation).contains("Shapes.byTotalPattern has a switch with a default"));
+    }
+
+    @Test
     void productUsesEveryClass() {
         RULES.connectedClasses().check(BUNDLES);
     }

@@ -63,8 +63,8 @@ final class ReasonMonitor {
             for (ReadOnlyQueue queue : applied.state().queues().values()) {
                 queue.recordsFrom(0).forEachRemaining(element -> {
                     if (element.record().reasonNumber() != 0) {
-                        needed.add(
-                                new Reason(StoredReasons.key(queue), element.record().reasonNumber()));
+                        needed.add(new Reason(
+                                StoredReasons.key(queue), element.record().reasonNumber()));
                     }
                 });
             }

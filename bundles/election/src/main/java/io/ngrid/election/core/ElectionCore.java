@@ -88,67 +88,81 @@ public final class ElectionCore implements Election {
      * next tick.
      */
     private boolean dispatch(ElectionEvent event) {
-switch (event) {
-case ElectionEvent.LogChanged log -> {
-state.setLastPosition(log.last());
-state.setCommitIndex(log.commitIndex());
-heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
-return state.leaderTracker.leader() == null;
-}
-case ElectionEvent.StateHashed hashed -> {
-heartbeats.stateHashed(hashed.hash());
-return false;
-}
-case ElectionEvent.LeaderSeen leader -> {
-return leaderSeen(leader.from().node(), leader.epoch());
-}
-case ElectionEvent.EpochSeen seen -> {
-return epochSeen(seen.epoch());
-}
-case ElectionEvent.RoundRequested _ -> {
-heartbeats.startRound();
-return false;
-}
-case ElectionEvent.Tick _ -> {}
-case ElectionEvent.Received received -> received(received.from(), received.message());
-case ElectionEvent.Contact contact -> contact(contact.from());
-case ElectionEvent.Connected connected -> connected(connected.peer());
-case ElectionEvent.Disconnected disconnected -> disconnected(disconnected.peer());
-case ElectionEvent.Configured configured -> {
-state.configure(configured.configuration());
-campaign.onConfigurationChanged();
-}
-case ElectionEvent.FetchEnded ended -> fetcher.ended(ended.number(), ended.appended());
-case ElectionEvent.CaughtUp caughtUp -> transfers.onCaughtUp(caughtUp.voter());
-case ElectionEvent.TransferRequested asked -> transfers.onRequested(asked.to());
-case ElectionEvent.Closing _ -> transfers.closing();
-case ElectionEvent.DiskChanged disk -> state.diskChanged(disk.full(), disk.hangs(), disk.saturated());
-case ElectionEvent.Degraded failed -> {
-state.setLastPosition(failed.last());
-degraded();
-}
-}
-return true;
-}
+        switch (event) {
+            case ElectionEvent.LogChanged log -> {
+                state.setLastPosition(log.last());
+                state.setCommitIndex(log.commitIndex());
+                heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
+                return state.leaderTracker.leader() == null;
+            }
+            case ElectionEvent.StateHashed hashed -> {
+                heartbeats.stateHashed(hashed.hash());
+                return false;
+            }
+            case ElectionEvent.LeaderSeen leader -> {
+                return leaderSeen(leader.from().node(), leader.epoch());
+            }
+            case ElectionEvent.EpochSeen seen -> {
+                return epochSeen(seen.epoch());
+            }
+            case ElectionEvent.RoundRequested _ -> {
+                heartbeats.startRound();
+                return false;
+            }
+            case ElectionEvent.Tick _ -> {}
+            case ElectionEvent.Received received -> received(received.from(), received.message());
+            case ElectionEvent.Contact contact -> contact(contact.from());
+            case ElectionEvent.Connected connected -> connected(connected.peer());
+            case ElectionEvent.Disconnected disconnected -> disconnected(disconnected.peer());
+            case ElectionEvent.Configured configured -> {
+                state.configure(configured.configuration());
+                campaign.onConfigurationChanged();
+            }
+            case ElectionEvent.FetchEnded ended -> fetcher.ended(ended.number(), ended.appended());
+            case ElectionEvent.CaughtUp caughtUp -> transfers.onCaughtUp(caughtUp.voter());
+            case ElectionEvent.TransferRequested asked -> transfers.onRequested(asked.to());
+            case ElectionEvent.Closing _ -> transfers.closing();
+            case ElectionEvent.DiskChanged disk -> state.diskChanged(disk.full(), disk.hangs(), disk.saturated());
+            case ElectionEvent.Degraded failed -> {
+                state.setLastPosition(failed.last());
+                degraded();
+            }
+        }
+        return true;
+    }
 
     private void received(Member from, Message message) {
         switch (message) {
-case Heartbeat heartbeat -> heartbeat(from, heartbeat);
-case ElectionRequest request -> voteHandler.onRequest(from, request);
-case ElectionResponse response -> {
-epochSeen(response.epoch());
-            campaign.onResponse(from, response);
-}
-case LogEntries entries -> fetcher.onResponse(from, entries);
-case LeadershipTransfer transfer -> {
-if (transfer.declined()) {
-                transfers.declined(from, transfer);
-            } else {
-                campaign.onTransferRequest(from, transfer);
+            case Heartbeat heartbeat -> heartbeat(from, heartbeat);
+            case ElectionRequest request -> voteHandler.onRequest(from, request);
+            case ElectionResponse response -> {
+                epochSeen(response.epoch());
+                campaign.onResponse(from, response);
             }
-}
-case LogFetch _, ReplicationRequest _, ReplicationAck _, SnapshotChunk _, SnapshotAck _, BodyRequest _, BodyResponse _, ClientRequest _, ClientResponse _, FormationNotice _, StorageHistories _, ClockReport _, LearnerNotice _, ManagementMessage _ -> throw new IllegalStateException("not an election message: " + message.getClass());
-}
+            case LogEntries entries -> fetcher.onResponse(from, entries);
+            case LeadershipTransfer transfer -> {
+                if (transfer.declined()) {
+                    transfers.declined(from, transfer);
+                } else {
+                    campaign.onTransferRequest(from, transfer);
+                }
+            }
+            case LogFetch _,
+                    ReplicationRequest _,
+                    ReplicationAck _,
+                    SnapshotChunk _,
+                    SnapshotAck _,
+                    BodyRequest _,
+                    BodyResponse _,
+                    ClientRequest _,
+                    ClientResponse _,
+                    FormationNotice _,
+                    StorageHistories _,
+                    ClockReport _,
+                    LearnerNotice _,
+                    ManagementMessage _ ->
+                throw new IllegalStateException("not an election message: " + message.getClass());
+        }
     }
 
     private void heartbeat(Member from, Heartbeat heartbeat) {

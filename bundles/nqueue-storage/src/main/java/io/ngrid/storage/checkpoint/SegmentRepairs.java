@@ -22,7 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -47,7 +47,7 @@ public final class SegmentRepairs implements Repairs {
     private final BodyStore bodies;
     private final DamagedMetadata metadata;
     private final Map<String, DamagedSegment> byPath = new ConcurrentSkipListMap<>();
-    private final Set<DamagedSegment> scanned = new LinkedHashSet<>();
+    private final SequencedSet<DamagedSegment> scanned = new LinkedHashSet<>();
     private final AtomicLong discoveries = new AtomicLong();
     private final AtomicLong repairedFiles = new AtomicLong();
 
@@ -155,7 +155,7 @@ public final class SegmentRepairs implements Repairs {
         scanned.remove(latest);
         scanned.add(latest);
         if (scanned.size() > MAX_SCANS) {
-            forget(scanned.iterator().next());
+            forget(scanned.getFirst());
         }
     }
 

@@ -133,24 +133,23 @@ final class BatchFlusher {
         boolean truncated = false;
         for (LogChange change : changes) {
             switch (change) {
-case LogChange.Append append -> {
-for (Slot slot : append.slots()) {
-                    pending.add(new PendingEntry(append.ticket(), slot));
-                    bytes += slot.entry.size();
+                case LogChange.Append append -> {
+                    for (Slot slot : append.slots()) {
+                        pending.add(new PendingEntry(append.ticket(), slot));
+                        bytes += slot.entry.size();
+                    }
+                    ticket = Math.max(ticket, append.ticket());
                 }
-                ticket = Math.max(ticket, append.ticket());
-}
-case LogChange.Truncate truncation -> {
-pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
-                if (truncation.fromIndex() <= writer.lastIndex()) {
-                    truncate(truncation);
-                    truncated = true;
+                case LogChange.Truncate truncation -> {
+                    pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
+                    if (truncation.fromIndex() <= writer.lastIndex()) {
+                        truncate(truncation);
+                        truncated = true;
+                    }
+                    ticket = truncation.ticket();
                 }
-                ticket = truncation.ticket();
-}
-case LogChange.Compact compact -> firstKept = compact.firstIndex();
-
-}
+                case LogChange.Compact compact -> firstKept = compact.firstIndex();
+            }
         }
         long droppedBytes = bytes - size(pending);
         stalled = false;

@@ -178,7 +178,7 @@ final class LogWriter {
             forceAll(); // the START record of the new first segment must be durable
         }
         while (segments.size() > 1 && segments.get(1).firstIndex <= firstIndex) {
-            LogSegment oldest = segments.get(0);
+            LogSegment oldest = segments.getFirst();
             segments = List.copyOf(segments.subList(1, segments.size()));
             dirty.remove(oldest);
             if (hasReaders) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ public final class SegmentFiles {
     private final int maxIdle;
 
     // Guarded by this, as is the state of each handle.
-    private final Set<Handle> idle = new LinkedHashSet<>();
+    private final SequencedSet<Handle> idle = new LinkedHashSet<>();
     private @Nullable Handle exempt;
 
     /**
@@ -93,7 +93,7 @@ public final class SegmentFiles {
         DiskFile evicted = null;
         synchronized (this) {
             if (handle.isIdle() && idle.add(handle) && idle.size() > maxIdle) {
-                evicted = idle.iterator().next().detach();
+                evicted = idle.getFirst().detach();
             }
         }
         if (evicted != null) {

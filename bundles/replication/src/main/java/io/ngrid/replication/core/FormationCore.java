@@ -71,26 +71,26 @@ public final class FormationCore implements Formation {
     public List<FormationEffect> handle(FormationEvent event, long nowNanos) {
         List<FormationEffect> out = new ArrayList<>();
         switch (event) {
-case FormationEvent.Connected connected -> {
-clearExclusionBy(connected.peer().info().id(), nowNanos);
-            peers.connected(connected.peer());
-            greet(connected.peer(), out);
-}
-case FormationEvent.Disconnected disconnected -> {
-peers.disconnected(disconnected.peer());
-            if (exclusion != null && disconnected.peer().equals(exclusion.by)) {
-                clearExclusionBy(disconnected.peer().node(), nowNanos);
+            case FormationEvent.Connected connected -> {
+                clearExclusionBy(connected.peer().info().id(), nowNanos);
+                peers.connected(connected.peer());
+                greet(connected.peer(), out);
             }
-}
-case FormationEvent.Resolved resolved -> {
-if (list.resolved(resolved.address(), resolved.member(), resolved.kind())) {
-                nextNanos = nowNanos;
+            case FormationEvent.Disconnected disconnected -> {
+                peers.disconnected(disconnected.peer());
+                if (exclusion != null && disconnected.peer().equals(exclusion.by)) {
+                    clearExclusionBy(disconnected.peer().node(), nowNanos);
+                }
             }
-}
-case FormationEvent.Received received -> received(received.from(), received.notice(), out);
-case FormationEvent.Admits now -> admissionLevel = now.level();
-case FormationEvent.Tick _ -> {}
-}
+            case FormationEvent.Resolved resolved -> {
+                if (list.resolved(resolved.address(), resolved.member(), resolved.kind())) {
+                    nextNanos = nowNanos;
+                }
+            }
+            case FormationEvent.Received received -> received(received.from(), received.notice(), out);
+            case FormationEvent.Admits now -> admissionLevel = now.level();
+            case FormationEvent.Tick _ -> {}
+        }
         if (options.restore() != null) {
             FormationEffect decision = decideRestore();
             if (decision != null) {

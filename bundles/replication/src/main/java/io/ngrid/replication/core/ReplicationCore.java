@@ -58,44 +58,61 @@ public final class ReplicationCore implements Replication {
     public List<ReplicationEffect> handle(ReplicationEvent event, long nowNanos) {
         Effects out = new Effects();
         local.tail.begin();
-dispatch(event, out, nowNanos);
+        dispatch(event, out, nowNanos);
         if (leader != null) {
             leader.advance(connected.values(), out, nowNanos);
         }
         return out.list();
     }
 
-private void dispatch(ReplicationEvent event, Effects out, long nowNanos) {
+    private void dispatch(ReplicationEvent event, Effects out, long nowNanos) {
         switch (event) {
-case ReplicationEvent.Acked acked when leader != null -> leader.onAck(acked.from(), acked.ack(), out, nowNanos);
-case ReplicationEvent.Acked acked -> follower.onLeaderFlushed(acked.from(), acked.ack(), out);
-case ReplicationEvent.Requested requested -> requested(requested, out, nowNanos);
-case ReplicationEvent.Flushed flushed -> flushed(flushed.ticket(), out);
-case ReplicationEvent.Proposed proposed -> requireLeader(proposed).onProposed(proposed.proposals(), connected.values(), out, nowNanos);
-case ReplicationEvent.DeadlineSet set -> local.deadline(set.logTime());
-case ReplicationEvent.LeaderCommit commit -> onLeaderCommit(commit, out);
-case ReplicationEvent.Tick _ when leader != null -> leader.tick(out, nowNanos);
-case ReplicationEvent.Lead lead -> lead(lead, out, nowNanos);
-case ReplicationEvent.Follow follow -> follow(follow.epoch(), follow.leader());
-case ReplicationEvent.Connected peer -> connected(peer.peer());
-case ReplicationEvent.Disconnected peer -> disconnected(peer.peer());
-case ReplicationEvent.FetchNeeded needed -> catchUp.sendFetch(needed.from(), needed.number(), out);
-case ReplicationEvent.FetchReceived request -> catchUp.onFetch(request.from(), request.fetch(), epoch, out);
-case ReplicationEvent.EntriesFetched fetched -> entriesFetched(fetched.entries(), out, nowNanos);
-case ReplicationEvent.PrepareTransfer transfer -> requireLeader(transfer).transferLeadership(transfer.voter(), out, nowNanos);
-case ReplicationEvent.WritesRefused writes -> requireLeader(writes).setWritesRefused(writes.refused(), out, nowNanos);
-case ReplicationEvent.ReadRequested read -> requireLeader(read).onReadRequested(read.read(), read.round());
-case ReplicationEvent.Echoed echoed when leader != null -> leader.onHeartbeatEcho(echoed.from(), echoed.round());
-case ReplicationEvent.DiskReported report when leader != null -> leader.onDiskStatus(report.from(), report.impaired(), report.lastIndex());
-case ReplicationEvent.BusiestNodeChanged moved when leader != null -> leader.preferFollower(moved.node());
-case ReplicationEvent.CommitAwaited awaited when leader != null -> leader.onCommitAwaited(awaited.follower(), awaited.index(), out);
-case ReplicationEvent.SnapshotRequested requested when leader != null -> leader.onSnapshotRequested(requested.from(), out);
-case ReplicationEvent.SnapshotPinned pinned when leader != null -> leader.onSnapshotPinned(pinned.to(), pinned.index());
-case ReplicationEvent.SnapshotProgressed moved when leader != null -> leader.onSnapshotProgress(moved.to(), moved.bytes(), nowNanos);
-// These concern only a leader, so they are stale on a node that has stepped down.
-case ReplicationEvent.Tick _, ReplicationEvent.Echoed _, ReplicationEvent.DiskReported _, ReplicationEvent.BusiestNodeChanged _, ReplicationEvent.CommitAwaited _, ReplicationEvent.SnapshotRequested _, ReplicationEvent.SnapshotPinned _, ReplicationEvent.SnapshotProgressed _ -> {}
-}
-}
+            case ReplicationEvent.Acked acked
+            when leader != null -> leader.onAck(acked.from(), acked.ack(), out, nowNanos);
+            case ReplicationEvent.Acked acked -> follower.onLeaderFlushed(acked.from(), acked.ack(), out);
+            case ReplicationEvent.Requested requested -> requested(requested, out, nowNanos);
+            case ReplicationEvent.Flushed flushed -> flushed(flushed.ticket(), out);
+            case ReplicationEvent.Proposed proposed ->
+                requireLeader(proposed).onProposed(proposed.proposals(), connected.values(), out, nowNanos);
+            case ReplicationEvent.DeadlineSet set -> local.deadline(set.logTime());
+            case ReplicationEvent.LeaderCommit commit -> onLeaderCommit(commit, out);
+            case ReplicationEvent.Tick _ when leader != null -> leader.tick(out, nowNanos);
+            case ReplicationEvent.Lead lead -> lead(lead, out, nowNanos);
+            case ReplicationEvent.Follow follow -> follow(follow.epoch(), follow.leader());
+            case ReplicationEvent.Connected peer -> connected(peer.peer());
+            case ReplicationEvent.Disconnected peer -> disconnected(peer.peer());
+            case ReplicationEvent.FetchNeeded needed -> catchUp.sendFetch(needed.from(), needed.number(), out);
+            case ReplicationEvent.FetchReceived request -> catchUp.onFetch(request.from(), request.fetch(), epoch, out);
+            case ReplicationEvent.EntriesFetched fetched -> entriesFetched(fetched.entries(), out, nowNanos);
+            case ReplicationEvent.PrepareTransfer transfer ->
+                requireLeader(transfer).transferLeadership(transfer.voter(), out, nowNanos);
+            case ReplicationEvent.WritesRefused writes ->
+                requireLeader(writes).setWritesRefused(writes.refused(), out, nowNanos);
+            case ReplicationEvent.ReadRequested read -> requireLeader(read).onReadRequested(read.read(), read.round());
+            case ReplicationEvent.Echoed echoed
+            when leader != null -> leader.onHeartbeatEcho(echoed.from(), echoed.round());
+            case ReplicationEvent.DiskReported report
+            when leader != null -> leader.onDiskStatus(report.from(), report.impaired(), report.lastIndex());
+            case ReplicationEvent.BusiestNodeChanged moved when leader != null -> leader.preferFollower(moved.node());
+            case ReplicationEvent.CommitAwaited awaited
+            when leader != null -> leader.onCommitAwaited(awaited.follower(), awaited.index(), out);
+            case ReplicationEvent.SnapshotRequested requested
+            when leader != null -> leader.onSnapshotRequested(requested.from(), out);
+            case ReplicationEvent.SnapshotPinned pinned
+            when leader != null -> leader.onSnapshotPinned(pinned.to(), pinned.index());
+            case ReplicationEvent.SnapshotProgressed moved
+            when leader != null -> leader.onSnapshotProgress(moved.to(), moved.bytes(), nowNanos);
+            // These concern only a leader, so they are stale on a node that has stepped down.
+            case ReplicationEvent.Tick _,
+                    ReplicationEvent.Echoed _,
+                    ReplicationEvent.DiskReported _,
+                    ReplicationEvent.BusiestNodeChanged _,
+                    ReplicationEvent.CommitAwaited _,
+                    ReplicationEvent.SnapshotRequested _,
+                    ReplicationEvent.SnapshotPinned _,
+                    ReplicationEvent.SnapshotProgressed _ -> {}
+        }
+    }
 
     private void lead(ReplicationEvent.Lead lead, Effects out, long nowNanos) {
         long newEpoch = lead.epoch();

@@ -272,41 +272,42 @@ public final class AtomicSteps {
 
         private Action step(AtomicPart part) {
             return switch (part) {
-case AtomicPart.Ack ack -> {
-DeliveryId id = ack.delivery();
-                yield new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
-}
-case AtomicPart.Offer offer -> {
-names.add(offer.queue());
-                List<byte[]> bodies = List.of(Envelope.plain(offer.element()));
-                yield offer.delay().isZero()
-                        ? new QueueAction.Offer(offer.queue(), bodies)
-                        : new QueueAction.OfferDelayed(offer.queue(), bodies, DurationLimits.delay(offer.delay()));
-}
-case AtomicPart.Put put -> {
-names.add(put.map());
-                yield new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
-}
-case AtomicPart.OfferWithOptions offer -> {
-names.add(offer.queue());
-                QueueAction.OfferWith action = OptionActions.offer(offer.queue(), offer.element(), offer.options());
-                yield offer.options().isDuplicateOmitted() && action.dedupKey() != null
-                        ? action.withDuplicateOmitted()
-                        : action;
-}
-case AtomicPart.PutWithExpiry expiring -> OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
-case AtomicPart.Add add -> {
-names.add(add.map());
-                yield OptionActions.add(add);
-}
-case AtomicPart.Holding holding -> new LockAction.Check(holding.lock(), holding.token());
-case AtomicPart.Remove remove -> {
-names.add(remove.map());
-                yield new MapAction.Remove(remove.map(), remove.key(), null);
-}
-case AtomicPart.Expect _ -> throw new IllegalStateException("a condition is not a step: " + part);
-};
-}
+                case AtomicPart.Ack ack -> {
+                    DeliveryId id = ack.delivery();
+                    yield new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
+                }
+                case AtomicPart.Offer offer -> {
+                    names.add(offer.queue());
+                    List<byte[]> bodies = List.of(Envelope.plain(offer.element()));
+                    yield offer.delay().isZero()
+                            ? new QueueAction.Offer(offer.queue(), bodies)
+                            : new QueueAction.OfferDelayed(offer.queue(), bodies, DurationLimits.delay(offer.delay()));
+                }
+                case AtomicPart.Put put -> {
+                    names.add(put.map());
+                    yield new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
+                }
+                case AtomicPart.OfferWithOptions offer -> {
+                    names.add(offer.queue());
+                    QueueAction.OfferWith action = OptionActions.offer(offer.queue(), offer.element(), offer.options());
+                    yield offer.options().isDuplicateOmitted() && action.dedupKey() != null
+                            ? action.withDuplicateOmitted()
+                            : action;
+                }
+                case AtomicPart.PutWithExpiry expiring ->
+                    OptionActions.put((MapAction.Put) step(expiring.put()), expiring.expiry());
+                case AtomicPart.Add add -> {
+                    names.add(add.map());
+                    yield OptionActions.add(add);
+                }
+                case AtomicPart.Holding holding -> new LockAction.Check(holding.lock(), holding.token());
+                case AtomicPart.Remove remove -> {
+                    names.add(remove.map());
+                    yield new MapAction.Remove(remove.map(), remove.key(), null);
+                }
+                case AtomicPart.Expect _ -> throw new IllegalStateException("a condition is not a step: " + part);
+            };
+        }
 
         /** A step that repeats a deduplication key would always be a duplicate, and a worker would acknowledge its element without any output. */
         void rejectRepeatedKeys() {

@@ -475,13 +475,15 @@ public final class ClusterCalls {
     }
 
     private CompletableFuture<WriteResult> sendWaiting(Action action, long waitNanos, long nanos) {
-if (waitNanos <= 0) {
-return client.write(action, nanos);
-} else if (action instanceof DeliveryAction.Receive receive) {
-return client.receiveWaiting(receive, waitNanos, nanos);
-}
-return action instanceof QueueAction.Poll poll ? client.pollWaiting(poll, waitNanos, nanos) : client.offerWaiting((QueueAction) action, waitNanos, nanos);
-}
+        if (waitNanos <= 0) {
+            return client.write(action, nanos);
+        } else if (action instanceof DeliveryAction.Receive receive) {
+            return client.receiveWaiting(receive, waitNanos, nanos);
+        }
+        return action instanceof QueueAction.Poll poll
+                ? client.pollWaiting(poll, waitNanos, nanos)
+                : client.offerWaiting((QueueAction) action, waitNanos, nanos);
+    }
 
     private static <T extends @Nullable Object> Operation<WriteResult, T> writeOperation(
             GridClient client,

@@ -45,29 +45,38 @@ final class Exclusions {
 
     /** See {@link PublicationSelectors#apply}. */
     Action addTo(Action action) {
-room = Action.MAX_BYTES - action.bytes();
-Action result = action instanceof CompositeAction composite ? composite(composite) : single(action);
-return added ? result : action;
-}
+        room = Action.MAX_BYTES - action.bytes();
+        Action result = action instanceof CompositeAction composite ? composite(composite) : single(action);
+        return added ? result : action;
+    }
 
-private Action composite(CompositeAction action) {
-return switch (action) {
-case CompositeAction.Atomically step -> {
-room -= (long) Payloads.PART_OVERHEAD * (step.conditions().size() + step.steps().size());
-yield new CompositeAction.Atomically(step.conditions(), step.steps().stream().map(this::part).toList());
-}
-case CompositeAction.OfferEach each -> batch(each.offers());
-case CompositeAction.Idempotent _, CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> action;
-};
-}
+    private Action composite(CompositeAction action) {
+        return switch (action) {
+            case CompositeAction.Atomically step -> {
+                room -= (long) Payloads.PART_OVERHEAD
+                        * (step.conditions().size() + step.steps().size());
+                yield new CompositeAction.Atomically(
+                        step.conditions(), step.steps().stream().map(this::part).toList());
+            }
+            case CompositeAction.OfferEach each -> batch(each.offers());
+            case CompositeAction.Idempotent _,
+                    CompositeAction.RecordMark _,
+                    CompositeAction.CheckCodec _,
+                    CompositeAction.Fence _ -> action;
+        };
+    }
 
-private Action single(Action action) {
-if (action instanceof QueueAction.Offer offer && offer.bodies().size() > 1) {
-return offer.bodies().size() > DeliveryAction.MAX_STEPS || selective(offer.queue()).isEmpty() ? action
-: batch(offer.bodies().stream().map(body -> new QueueAction.OfferWith(offer.queue(), body, null, 0)).toList());
-}
-return part(action);
-}
+    private Action single(Action action) {
+        if (action instanceof QueueAction.Offer offer && offer.bodies().size() > 1) {
+            return offer.bodies().size() > DeliveryAction.MAX_STEPS
+                            || selective(offer.queue()).isEmpty()
+                    ? action
+                    : batch(offer.bodies().stream()
+                            .map(body -> new QueueAction.OfferWith(offer.queue(), body, null, 0))
+                            .toList());
+        }
+        return part(action);
+    }
 
     private Action batch(List<QueueAction.OfferWith> offers) {
         room -= (long) Payloads.PART_OVERHEAD * offers.size();
@@ -77,15 +86,15 @@ return part(action);
     }
 
     private Action part(Action action) {
-if (!(action instanceof QueueAction.Adding adding)) {
-return action;
-}
-return switch (adding) {
-case QueueAction.Offer offer -> plain(offer, offer.queue(), offer.bodies(), 0);
-case QueueAction.OfferDelayed offer -> plain(offer, offer.queue(), offer.bodies(), offer.delayNanos());
-case QueueAction.OfferWith offer -> withUnmatched(offer);
-};
-}
+        if (!(action instanceof QueueAction.Adding adding)) {
+            return action;
+        }
+        return switch (adding) {
+            case QueueAction.Offer offer -> plain(offer, offer.queue(), offer.bodies(), 0);
+            case QueueAction.OfferDelayed offer -> plain(offer, offer.queue(), offer.bodies(), offer.delayNanos());
+            case QueueAction.OfferWith offer -> withUnmatched(offer);
+        };
+    }
 
     private Action plain(Action offer, String queue, List<byte[]> bodies, long delayNanos) {
         if (bodies.size() != 1 || selective(queue).isEmpty()) {

@@ -113,9 +113,13 @@ public final class Payloads {
                 ? step.conditions().size()
                 : 0;
         for (Action part : FanOut.parts(action)) {
-            parts += part instanceof QueueAction.Adding offer ? offer.count() : 1;
+            parts += count(part);
         }
         return action.bytes() + PART_OVERHEAD * parts;
+    }
+
+    private static int count(Action part) {
+        return part instanceof QueueAction.Adding offer ? offer.count() : 1;
     }
 
     public static long size(byte[] part) {

@@ -112,14 +112,18 @@ public final class ProvisionalParts {
 
     private static AtomicPart mapBytes(AtomicPart part, UnaryOperator<byte[]> map) {
         return switch (part) {
-case AtomicPart.Offer offer -> new AtomicPart.Offer(offer.queue(), map.apply(offer.element()), offer.delay());
-case AtomicPart.OfferWithOptions offer -> new AtomicPart.OfferWithOptions(offer.queue(), map.apply(offer.element()), offer.options());
-case AtomicPart.Put put -> new AtomicPart.Put(put.map(), map.apply(put.key()), map.apply(put.value()));
-case AtomicPart.PutWithExpiry expiring -> new AtomicPart.PutWithExpiry((AtomicPart.Put) mapBytes(expiring.put(), map), expiring.expiry());
-case AtomicPart.Remove remove -> new AtomicPart.Remove(remove.map(), map.apply(remove.key()));
-case AtomicPart.Expect expect -> new AtomicPart.Expect(expect.map(), map.apply(expect.key()), expect.version());
-case AtomicPart.Add add -> new AtomicPart.Add(add.map(), map.apply(add.key()), add.delta(), add.expiry());
-case AtomicPart.Ack _, AtomicPart.Holding _ -> part;
-};
-}
+            case AtomicPart.Offer offer ->
+                new AtomicPart.Offer(offer.queue(), map.apply(offer.element()), offer.delay());
+            case AtomicPart.OfferWithOptions offer ->
+                new AtomicPart.OfferWithOptions(offer.queue(), map.apply(offer.element()), offer.options());
+            case AtomicPart.Put put -> new AtomicPart.Put(put.map(), map.apply(put.key()), map.apply(put.value()));
+            case AtomicPart.PutWithExpiry expiring ->
+                new AtomicPart.PutWithExpiry((AtomicPart.Put) mapBytes(expiring.put(), map), expiring.expiry());
+            case AtomicPart.Remove remove -> new AtomicPart.Remove(remove.map(), map.apply(remove.key()));
+            case AtomicPart.Expect expect ->
+                new AtomicPart.Expect(expect.map(), map.apply(expect.key()), expect.version());
+            case AtomicPart.Add add -> new AtomicPart.Add(add.map(), map.apply(add.key()), add.delta(), add.expiry());
+            case AtomicPart.Ack _, AtomicPart.Holding _ -> part;
+        };
+    }
 }

@@ -208,16 +208,24 @@ public final class PublicationSelectors {
     }
 
     private static @Nullable QueueSettings withSelector(Action action) {
-QueueSettings queue = switch (action) {
-case CatalogAction.DefineQueue define -> define.settings();
-case CatalogAction.CreateQueue create -> create.settings();
-case CatalogAction.CreateSubscription create -> create.settings();
-case CatalogAction.CreateTemporary create -> create.settings();
-case DeclarationAction.DeclareQueue declare -> declare.settings();
-case DeliveryAction _, QueueAction _, CompositeAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> null;
-};
-return queue != null && selector(queue) != null ? queue : null;
-}
+        QueueSettings queue = switch (action) {
+            case CatalogAction.DefineQueue define -> define.settings();
+            case CatalogAction.CreateQueue create -> create.settings();
+            case CatalogAction.CreateSubscription create -> create.settings();
+            case CatalogAction.CreateTemporary create -> create.settings();
+            case DeclarationAction.DeclareQueue declare -> declare.settings();
+            case DeliveryAction _,
+                    QueueAction _,
+                    CompositeAction _,
+                    MapAction _,
+                    LockAction _,
+                    ElementAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> null;
+        };
+        return queue != null && selector(queue) != null ? queue : null;
+    }
 
     private static @Nullable String selector(QueueSettings queue) {
         HeaderFilter filter = queue.deliveries().filter();

@@ -114,14 +114,23 @@ public final class SendTrace {
 
     /** A duplicate is no error, because the element that the caller wanted to send exists. */
     private static @Nullable String errorOf(Result result) {
-return switch (result) {
-case Result.Failed failed -> code(failed.reason());
-case Result.Step(Result.Verdict verdict, _) -> verdict == Result.Verdict.DONE || verdict == Result.Verdict.DUPLICATE ? null : code(verdict);
-case Result.OfferedEach each -> each.offers().isEmpty() ? code(Result.Verdict.FULL) : null;
-case Result.Flag _, Result.Offered _, Result.Polled _, Result.Received _ -> result.isNoOp() ? code(Result.Verdict.FULL) : null;
-case Result.Done _, Result.MapCreated _, Result.Declared _, Result.Count _, Result.Touched _, Result.Locked _, Result.Redriven _, Result.Previous _ -> null;
-};
-}
+        return switch (result) {
+            case Result.Failed failed -> code(failed.reason());
+            case Result.Step(Result.Verdict verdict, int _) ->
+                verdict == Result.Verdict.DONE || verdict == Result.Verdict.DUPLICATE ? null : code(verdict);
+            case Result.OfferedEach each -> each.offers().isEmpty() ? code(Result.Verdict.FULL) : null;
+            case Result.Flag _, Result.Offered _, Result.Polled _, Result.Received _ ->
+                result.isNoOp() ? code(Result.Verdict.FULL) : null;
+            case Result.Done _,
+                    Result.MapCreated _,
+                    Result.Declared _,
+                    Result.Count _,
+                    Result.Touched _,
+                    Result.Locked _,
+                    Result.Redriven _,
+                    Result.Previous _ -> null;
+        };
+    }
 
     private static String code(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);

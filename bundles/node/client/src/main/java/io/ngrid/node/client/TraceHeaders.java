@@ -117,36 +117,47 @@ final class TraceHeaders {
 
     private static Stream<Slice> bodies(QueueAction.Adding offer) {
         return switch (offer) {
-case QueueAction.Offer plain -> plain.bodies().stream().map(Slice::of);
-case QueueAction.OfferDelayed delayed -> delayed.bodies().stream().map(Slice::of);
-case QueueAction.OfferWith with -> Stream.of(with.element());
-};
-}
+            case QueueAction.Offer plain -> plain.bodies().stream().map(Slice::of);
+            case QueueAction.OfferDelayed delayed -> delayed.bodies().stream().map(Slice::of);
+            case QueueAction.OfferWith with -> Stream.of(with.element());
+        };
+    }
 
     /** @param change takes the destination and a body */
     private static Action map(Action action, BiFunction<String, Slice, Slice> change) {
         return switch (action) {
-case CompositeAction.Idempotent once -> new CompositeAction.Idempotent(once.producer(), once.sequence(), map(once.action(), change));
-case CompositeAction.Atomically step -> new CompositeAction.Atomically(
-                    step.conditions(),
-                    step.steps().stream().map(part -> map(part, change)).toList());
-case CompositeAction.OfferEach each -> new CompositeAction.OfferEach(each.offers().stream()
-                    .map(offer -> (QueueAction.OfferWith) map(offer, change))
-                    .toList());
-case QueueAction.Offer offer -> new QueueAction.Offer(offer.queue(), mapBodies(offer, change));
-case QueueAction.OfferDelayed offer -> new QueueAction.OfferDelayed(offer.queue(), mapBodies(offer, change), offer.delayNanos());
-case QueueAction.OfferWith offer -> new QueueAction.OfferWith(
-                    offer.queue(),
-                    change.apply(offer.queue(), offer.element()),
-                    offer.dedupKey(),
-                    offer.delayNanos(),
-                    offer.duplicateOmitted(),
-                    offer.unmatched());
-case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> action;
-case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> action;
-case DeliveryAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> action;
-};
-}
+            case CompositeAction.Idempotent once ->
+                new CompositeAction.Idempotent(once.producer(), once.sequence(), map(once.action(), change));
+            case CompositeAction.Atomically step ->
+                new CompositeAction.Atomically(
+                        step.conditions(),
+                        step.steps().stream().map(part -> map(part, change)).toList());
+            case CompositeAction.OfferEach each ->
+                new CompositeAction.OfferEach(each.offers().stream()
+                        .map(offer -> (QueueAction.OfferWith) map(offer, change))
+                        .toList());
+            case QueueAction.Offer offer -> new QueueAction.Offer(offer.queue(), mapBodies(offer, change));
+            case QueueAction.OfferDelayed offer ->
+                new QueueAction.OfferDelayed(offer.queue(), mapBodies(offer, change), offer.delayNanos());
+            case QueueAction.OfferWith offer ->
+                new QueueAction.OfferWith(
+                        offer.queue(),
+                        change.apply(offer.queue(), offer.element()),
+                        offer.dedupKey(),
+                        offer.delayNanos(),
+                        offer.duplicateOmitted(),
+                        offer.unmatched());
+            case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> action;
+            case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> action;
+            case DeliveryAction _,
+                    MapAction _,
+                    LockAction _,
+                    ElementAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> action;
+        };
+    }
 
     private static List<byte[]> mapBodies(QueueAction.Adding offer, BiFunction<String, Slice, Slice> change) {
         return bodies(offer)

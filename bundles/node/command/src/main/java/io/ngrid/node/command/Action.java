@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replicated operation.
  *
- * <p>To add one, declare its record in the interface of its family, and add an {@link Opcode}. The
- * compiler then requires the decoder in {@link ActionCodec} and a case in the state machine. The methods
- * that limits depend on deliberately have no default.
+ * <p>To add one, declare its record in the interface of its family, and add an {@link Opcode}. The compiler then requires
+ * the decoder in {@link ActionCodec} and a case in the state machine. The methods that limits depend on deliberately have
+ * no default.
  */
 public sealed interface Action
         permits CatalogAction,

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Answer {
     /** The size of the map keys and values that it contains. */
     default long valueBytes() {
-return switch (this) {
-case Value(byte[] value, _) -> value == null ? 0 : value.length;
-case Page page -> Action.totalBytes(page.keys()) + Action.totalBytes(page.values());
-case Count _, Elements _, Listing _, Queue _, Deliveries _, DeadLetters _, Failed _ -> 0;
-};
-}
+        return switch (this) {
+            case Value(byte[] value, long _) -> value == null ? 0 : value.length;
+            case Page page -> Action.totalBytes(page.keys()) + Action.totalBytes(page.values());
+            case Count _, Elements _, Listing _, Queue _, Deliveries _, DeadLetters _, Failed _ -> 0;
+        };
+    }
 
     record Count(long value) implements Answer {}
 

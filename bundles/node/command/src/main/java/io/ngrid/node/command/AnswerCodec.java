@@ -20,52 +20,51 @@ public final class AnswerCodec {
 
     public static void write(ByteWriter out, Answer answer) {
         switch (answer) {
-case Answer.Count count -> {
-out.u8(COUNT);
-            out.varint(count.value());
-}
-case Answer.Elements elements -> {
-out.u8(ELEMENTS);
-            out.varint(elements.queue());
-            out.longs(elements.sequences());
-}
-case Answer.Queue queue -> {
-out.u8(SettingsCodec.isExtended(queue.settings()) ? QUEUE_WITH_DELIVERIES : QUEUE);
-            SettingsCodec.writeCompact(out, queue.settings());
-            out.varint(queue.size());
-}
-case Answer.Value value -> {
-out.u8(VALUE);
-            out.optionalBytes(value.value());
-            out.varint(value.version());
-}
-case Answer.Page page -> {
-out.u8(PAGE);
-            out.arrays(page.keys());
-            out.arrays(page.values());
-            out.longs(page.versions());
-}
-case Answer.Deliveries deliveries -> {
-out.u8(DELIVERIES);
-            write(out, deliveries);
-}
-case Answer.DeadLetters letters -> {
-out.u8(LETTERS);
-            write(out, letters);
-}
-case Answer.Listing listing -> {
-boolean detailed =
-                    listing.items().stream().anyMatch(item -> !item.lastError().isEmpty() || item.blockedBy() != 0);
-            out.u8(detailed ? DETAILED_LISTING : LISTING);
-            write(out, listing, detailed);
-}
-case Answer.Failed failed -> {
-out.u8(FAILED);
-            out.u8(failed.reason().code());
-            out.message(failed.message());
-}
-
-}
+            case Answer.Count count -> {
+                out.u8(COUNT);
+                out.varint(count.value());
+            }
+            case Answer.Elements elements -> {
+                out.u8(ELEMENTS);
+                out.varint(elements.queue());
+                out.longs(elements.sequences());
+            }
+            case Answer.Queue queue -> {
+                out.u8(SettingsCodec.isExtended(queue.settings()) ? QUEUE_WITH_DELIVERIES : QUEUE);
+                SettingsCodec.writeCompact(out, queue.settings());
+                out.varint(queue.size());
+            }
+            case Answer.Value value -> {
+                out.u8(VALUE);
+                out.optionalBytes(value.value());
+                out.varint(value.version());
+            }
+            case Answer.Page page -> {
+                out.u8(PAGE);
+                out.arrays(page.keys());
+                out.arrays(page.values());
+                out.longs(page.versions());
+            }
+            case Answer.Deliveries deliveries -> {
+                out.u8(DELIVERIES);
+                write(out, deliveries);
+            }
+            case Answer.DeadLetters letters -> {
+                out.u8(LETTERS);
+                write(out, letters);
+            }
+            case Answer.Listing listing -> {
+                boolean detailed = listing.items().stream()
+                        .anyMatch(item -> !item.lastError().isEmpty() || item.blockedBy() != 0);
+                out.u8(detailed ? DETAILED_LISTING : LISTING);
+                write(out, listing, detailed);
+            }
+            case Answer.Failed failed -> {
+                out.u8(FAILED);
+                out.u8(failed.reason().code());
+                out.message(failed.message());
+            }
+        }
     }
 
     private static void write(ByteWriter out, Answer.Deliveries deliveries) {

@@ -50,63 +50,61 @@ public final class CommandCodec {
     private static void write(ByteWriter out, Command command) {
         out.u8(VERSION);
         switch (command) {
-case Command.Execute execute -> {
-out.u8(EXECUTE);
-            out.uuid(execute.session());
-            out.varint(execute.sequence());
-            out.varint(execute.floor());
-            out.longs(execute.closed());
-            out.longs(execute.readEmpty());
-            execute.action().encode(out);
-}
-case Command.Batch batch -> {
-out.u8(BATCH);
-            out.uuid(batch.session());
-            out.varint(batch.first());
-            out.varint(batch.floor());
-            out.longs(batch.closed());
-            out.longs(batch.readEmpty());
-            out.varint(batch.steps().size());
-            batch.steps().forEach(step -> write(out, step));
-}
-case Command.OpenSession open -> {
-out.u8(OPEN_SESSION);
-            out.uuid(open.session());
-            SettingsCodec.write(out, open.owner());
-            out.varint(open.start());
-}
-case Command.CloseSession close -> {
-out.u8(CLOSE_SESSION);
-            out.uuid(close.session());
-}
-case Command.DropElements drop -> {
-out.u8(DROP_ELEMENTS);
-            out.string(drop.queue());
-}
-case Command.MarkDamaged mark -> {
-out.u8(MARK_DAMAGED);
-            out.string(mark.queue());
-            out.varint(mark.created());
-            out.longs(mark.sequences());
-            out.bool(mark.damaged());
-}
-
-}
+            case Command.Execute execute -> {
+                out.u8(EXECUTE);
+                out.uuid(execute.session());
+                out.varint(execute.sequence());
+                out.varint(execute.floor());
+                out.longs(execute.closed());
+                out.longs(execute.readEmpty());
+                execute.action().encode(out);
+            }
+            case Command.Batch batch -> {
+                out.u8(BATCH);
+                out.uuid(batch.session());
+                out.varint(batch.first());
+                out.varint(batch.floor());
+                out.longs(batch.closed());
+                out.longs(batch.readEmpty());
+                out.varint(batch.steps().size());
+                batch.steps().forEach(step -> write(out, step));
+            }
+            case Command.OpenSession open -> {
+                out.u8(OPEN_SESSION);
+                out.uuid(open.session());
+                SettingsCodec.write(out, open.owner());
+                out.varint(open.start());
+            }
+            case Command.CloseSession close -> {
+                out.u8(CLOSE_SESSION);
+                out.uuid(close.session());
+            }
+            case Command.DropElements drop -> {
+                out.u8(DROP_ELEMENTS);
+                out.string(drop.queue());
+            }
+            case Command.MarkDamaged mark -> {
+                out.u8(MARK_DAMAGED);
+                out.string(mark.queue());
+                out.varint(mark.created());
+                out.longs(mark.sequences());
+                out.bool(mark.damaged());
+            }
+        }
     }
 
     private static void write(ByteWriter out, Command.Step step) {
         switch (step) {
-case Command.Offers offers -> {
-out.u8(OFFERS);
-            out.string(offers.queue());
-            out.elements(offers.elements());
-}
-case Command.Single single -> {
-out.u8(SINGLE);
-            single.action().encode(out);
-}
-
-}
+            case Command.Offers offers -> {
+                out.u8(OFFERS);
+                out.string(offers.queue());
+                out.elements(offers.elements());
+            }
+            case Command.Single single -> {
+                out.u8(SINGLE);
+                single.action().encode(out);
+            }
+        }
     }
 
     /**
@@ -116,37 +114,37 @@ out.u8(SINGLE);
      *     older releases
      */
     public static Command decode(byte[] payload, int level) {
-Command command = decode(payload);
-switch (command) {
-case Command.Batch batch -> check(batch, isShared(payload), level);
-case Command.Execute execute -> check(execute.action(), level);
-case Command.MarkDamaged _ -> requireLevel("damaged elements need", ReplayLevels.DAMAGED_ELEMENTS, level);
-case Command.DropElements _ -> requireLevel("temporary queues need", ReplayLevels.TOPICS, level);
-case Command.OpenSession _, Command.CloseSession _ -> {}
-}
-return command;
-}
+        Command command = decode(payload);
+        switch (command) {
+            case Command.Batch batch -> check(batch, isShared(payload), level);
+            case Command.Execute execute -> check(execute.action(), level);
+            case Command.MarkDamaged _ -> requireLevel("damaged elements need", ReplayLevels.DAMAGED_ELEMENTS, level);
+            case Command.DropElements _ -> requireLevel("temporary queues need", ReplayLevels.TOPICS, level);
+            case Command.OpenSession _, Command.CloseSession _ -> {}
+        }
+        return command;
+    }
 
-private static void check(Command.Batch batch, boolean shared, int level) {
-requireLevel("a batch needs", ReplayLevels.BATCHES, level);
-if (shared) {
-requireLevel("a shared batch needs", ReplayLevels.SHARED_BATCHES, level);
-}
-if (batch.isExclusive()) {
-requireLevel("this action cannot be batched below", ReplayLevels.SHARED_WRITES, level);
-}
-for (Command.Step step : batch.steps()) {
-if (step instanceof Command.Single single) {
-check(single.action(), level);
-}
-}
-}
+    private static void check(Command.Batch batch, boolean shared, int level) {
+        requireLevel("a batch needs", ReplayLevels.BATCHES, level);
+        if (shared) {
+            requireLevel("a shared batch needs", ReplayLevels.SHARED_BATCHES, level);
+        }
+        if (batch.isExclusive()) {
+            requireLevel("this action cannot be batched below", ReplayLevels.SHARED_WRITES, level);
+        }
+        for (Command.Step step : batch.steps()) {
+            if (step instanceof Command.Single single) {
+                check(single.action(), level);
+            }
+        }
+    }
 
-private static void requireLevel(String subject, int needed, int level) {
-if (level < needed) {
-throw new IllegalArgumentException(subject + " feature level " + needed + ", the cluster has " + level);
-}
-}
+    private static void requireLevel(String subject, int needed, int level) {
+        if (level < needed) {
+            throw new IllegalArgumentException(subject + " feature level " + needed + ", the cluster has " + level);
+        }
+    }
 
     private static void check(Action action, int level) {
         if (action.level() > level) {

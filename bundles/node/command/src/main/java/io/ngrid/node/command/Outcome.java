@@ -10,19 +10,19 @@ public sealed interface Outcome {
      * references elements or is a no-op.
      */
     default boolean isSelfContained() {
-return switch (this) {
-case Executed(Result result) -> result.elements().isEmpty() && !result.isNoOp();
-case Batch batch -> {
-for (Part part : batch.parts()) {
-if (!part.outcome().isSelfContained()) {
-yield false;
-}
-}
-yield true;
-}
-case Opened _, Settled _, Gap _, SessionUnknown _ -> false;
-};
-}
+        return switch (this) {
+            case Executed(Result result) -> result.elements().isEmpty() && !result.isNoOp();
+            case Batch batch -> {
+                for (Part part : batch.parts()) {
+                    if (!part.outcome().isSelfContained()) {
+                        yield false;
+                    }
+                }
+                yield true;
+            }
+            case Opened _, Settled _, Gap _, SessionUnknown _ -> false;
+        };
+    }
 
     /** The session is open. */
     record Opened(UUID session) implements Outcome {}

@@ -13,11 +13,20 @@ public sealed interface Query {
 
     /** Whether the answer contains ages or remaining times, and so depends on when it is evaluated. */
     default boolean isTimeDependent() {
-return switch (this) {
-case OnMap _, QueueSize _, Drainable _, Browse _, Head _, BrowseFrom _, BrowseAfter _, Paused _, QueueInfo _, StackTrace _ -> false;
-case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _ -> true;
-};
-}
+        return switch (this) {
+            case OnMap _,
+                    QueueSize _,
+                    Drainable _,
+                    Browse _,
+                    Head _,
+                    BrowseFrom _,
+                    BrowseAfter _,
+                    Paused _,
+                    QueueInfo _,
+                    StackTrace _ -> false;
+            case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _ -> true;
+        };
+    }
 
     /** A read of one queue. */
     sealed interface OnQueue extends Query {

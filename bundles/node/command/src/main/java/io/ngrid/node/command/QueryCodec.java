@@ -27,106 +27,105 @@ public final class QueryCodec {
 
     public static void write(ByteWriter out, Query query) {
         switch (query) {
-case Query.Get get -> {
-out.u8(GET);
-            out.string(get.map());
-            out.bytes(get.key());
-}
-case Query.QueueSize size -> {
-out.u8(QUEUE_SIZE);
-            out.string(size.queue());
-}
-case Query.Browse browse -> {
-out.u8(BROWSE);
-            out.string(browse.queue());
-            out.varint(browse.offset());
-            out.varint(browse.max());
-}
-case Query.BrowseFrom browse -> {
-out.u8(BROWSE_FROM);
-            out.string(browse.queue());
-            out.varint(browse.sequence());
-            out.varint(browse.max());
-}
-case Query.BrowseAfter browse -> {
-out.u8(BROWSE_AFTER);
-            out.string(browse.queue());
-            out.varint(browse.priority());
-            out.varint(browse.sequence());
-            out.varint(browse.max());
-}
-case Query.Chosen chosen -> {
-out.u8(CHOSEN);
-            out.string(chosen.queue());
-            out.varint(chosen.created());
-            out.varint(chosen.sequences().size());
-            chosen.sequences().forEach(out::varint);
-}
-case Query.QueueInfo info -> {
-out.u8(QUEUE_INFO);
-            out.string(info.queue());
-}
-case Query.MapSize size -> {
-out.u8(MAP_SIZE);
-            out.string(size.map());
-}
-case Query.SmallMap small -> {
-out.u8(SMALL_MAP);
-            out.string(small.map());
-}
-case Query.MapPage page -> {
-out.u8(MAP_PAGE);
-            out.string(page.map());
-            out.optionalBytes(page.after());
-            out.varint(page.max());
-}
-case Query.Deliveries deliveries -> {
-out.u8(DELIVERIES);
-            out.string(deliveries.queue());
-}
-case Query.DeadLetters letters -> {
-out.u8(LETTERS);
-            out.string(letters.queue());
-            out.varint(letters.sequence());
-            out.varint(letters.max());
-}
-case Query.StackTrace trace -> {
-out.u8(STACK_TRACE);
-            out.string(trace.queue());
-            out.varint(trace.sequence());
-}
-case Query.Head head -> {
-out.u8(HEAD);
-            out.string(head.queue());
-}
-case Query.Paused paused -> {
-out.u8(PAUSED);
-            out.string(paused.queue());
-}
-case Query.Drainable drainable -> {
-out.u8(DRAINABLE);
-            out.string(drainable.queue());
-}
-case Query.Delayed delayed -> {
-out.u8(DELAYED);
-            out.string(delayed.queue());
-            out.bool(delayed.blocked());
-            out.varint(delayed.sequence());
-            out.varint(delayed.max());
-}
-case Query.Listing listing -> {
-out.u8(LISTING);
-            out.string(listing.queue());
-            ElementState state = listing.state();
-            out.bool(state != null);
-            if (state != null) {
-                out.u8(code(state));
+            case Query.Get get -> {
+                out.u8(GET);
+                out.string(get.map());
+                out.bytes(get.key());
             }
-            out.varint(listing.sequence());
-            out.varint(listing.max());
-}
-
-}
+            case Query.QueueSize size -> {
+                out.u8(QUEUE_SIZE);
+                out.string(size.queue());
+            }
+            case Query.Browse browse -> {
+                out.u8(BROWSE);
+                out.string(browse.queue());
+                out.varint(browse.offset());
+                out.varint(browse.max());
+            }
+            case Query.BrowseFrom browse -> {
+                out.u8(BROWSE_FROM);
+                out.string(browse.queue());
+                out.varint(browse.sequence());
+                out.varint(browse.max());
+            }
+            case Query.BrowseAfter browse -> {
+                out.u8(BROWSE_AFTER);
+                out.string(browse.queue());
+                out.varint(browse.priority());
+                out.varint(browse.sequence());
+                out.varint(browse.max());
+            }
+            case Query.Chosen chosen -> {
+                out.u8(CHOSEN);
+                out.string(chosen.queue());
+                out.varint(chosen.created());
+                out.varint(chosen.sequences().size());
+                chosen.sequences().forEach(out::varint);
+            }
+            case Query.QueueInfo info -> {
+                out.u8(QUEUE_INFO);
+                out.string(info.queue());
+            }
+            case Query.MapSize size -> {
+                out.u8(MAP_SIZE);
+                out.string(size.map());
+            }
+            case Query.SmallMap small -> {
+                out.u8(SMALL_MAP);
+                out.string(small.map());
+            }
+            case Query.MapPage page -> {
+                out.u8(MAP_PAGE);
+                out.string(page.map());
+                out.optionalBytes(page.after());
+                out.varint(page.max());
+            }
+            case Query.Deliveries deliveries -> {
+                out.u8(DELIVERIES);
+                out.string(deliveries.queue());
+            }
+            case Query.DeadLetters letters -> {
+                out.u8(LETTERS);
+                out.string(letters.queue());
+                out.varint(letters.sequence());
+                out.varint(letters.max());
+            }
+            case Query.StackTrace trace -> {
+                out.u8(STACK_TRACE);
+                out.string(trace.queue());
+                out.varint(trace.sequence());
+            }
+            case Query.Head head -> {
+                out.u8(HEAD);
+                out.string(head.queue());
+            }
+            case Query.Paused paused -> {
+                out.u8(PAUSED);
+                out.string(paused.queue());
+            }
+            case Query.Drainable drainable -> {
+                out.u8(DRAINABLE);
+                out.string(drainable.queue());
+            }
+            case Query.Delayed delayed -> {
+                out.u8(DELAYED);
+                out.string(delayed.queue());
+                out.bool(delayed.blocked());
+                out.varint(delayed.sequence());
+                out.varint(delayed.max());
+            }
+            case Query.Listing listing -> {
+                out.u8(LISTING);
+                out.string(listing.queue());
+                ElementState state = listing.state();
+                out.bool(state != null);
+                if (state != null) {
+                    out.u8(code(state));
+                }
+                out.varint(listing.sequence());
+                out.varint(listing.max());
+            }
+        }
     }
 
     /**

@@ -12,22 +12,42 @@ public sealed interface Result {
      * as one.
      */
     default boolean isMergeable() {
-return switch (this) {
-case Flag _, Done _ -> true;
-case Received _, Polled _ -> elements().isEmpty();
-case MapCreated _, Declared _, Count _, Touched _, Offered _, OfferedEach _, Locked _, Redriven _, Step _, Previous _, Failed _ -> false;
-};
-}
+        return switch (this) {
+            case Flag _, Done _ -> true;
+            case Received _, Polled _ -> elements().isEmpty();
+            case MapCreated _,
+                    Declared _,
+                    Count _,
+                    Touched _,
+                    Offered _,
+                    OfferedEach _,
+                    Locked _,
+                    Redriven _,
+                    Step _,
+                    Previous _,
+                    Failed _ -> false;
+        };
+    }
 
     /** Whether a call that may block found no element or no room. */
     default boolean isNoOp() {
-return switch (this) {
-case Flag flag -> !flag.value();
-case Received _, Polled _ -> elements().isEmpty();
-case Offered offered -> offered.verdict() == Verdict.FULL;
-case Done _, MapCreated _, Declared _, Count _, Touched _, OfferedEach _, Locked _, Redriven _, Step _, Previous _, Failed _ -> false;
-};
-}
+        return switch (this) {
+            case Flag flag -> !flag.value();
+            case Received _, Polled _ -> elements().isEmpty();
+            case Offered offered -> offered.verdict() == Verdict.FULL;
+            case Done _,
+                    MapCreated _,
+                    Declared _,
+                    Count _,
+                    Touched _,
+                    OfferedEach _,
+                    Locked _,
+                    Redriven _,
+                    Step _,
+                    Previous _,
+                    Failed _ -> false;
+        };
+    }
 
     /** The sequences of the elements that the result references. It is sent with one body for each. */
     default List<Long> elements() {

@@ -77,79 +77,78 @@ public final class ResultCodec {
 
     public static void write(ByteWriter out, Result result) {
         switch (result) {
-case Result.Flag flag -> {
-out.u8(FLAG);
-            out.bool(flag.value());
-}
-case Result.Received received -> {
-out.u8(RECEIVED);
-            out.varint(received.queue());
-            out.varint(received.receipt());
-            out.longs(received.sequences());
-            out.longs(received.attempts());
-}
-case Result.Offered offered -> {
-out.u8(OFFERED);
-            writeOffered(out, offered);
-}
-case Result.Step step -> {
-out.u8(STEP);
-            out.u8(step.verdict().code());
-            out.varint(step.position());
-}
-case Result.Polled polled -> writePolled(out, polled);
-case Result.Previous previous -> {
-out.u8(PREVIOUS);
-            out.bool(previous.done());
-            out.optionalBytes(previous.value());
-            out.varint(previous.version());
-}
-case Result.Failed failed -> {
-out.u8(FAILED);
-            out.u8(failed.reason().code());
-            out.message(failed.message());
-}
-case Result.MapCreated created -> {
-out.u8(MAP_CREATED);
-            out.varint(created.keyLevel());
-}
-case Result.Redriven page -> {
-out.u8(REDRIVEN);
-            out.varint(page.count());
-            out.varint(page.next());
-            out.varint(page.cutoff());
-}
-case Result.Count count -> {
-out.u8(COUNT);
-            out.varint(count.value());
-}
-case Result.OfferedEach each -> {
-out.u8(OFFERED_EACH);
-            out.varint(each.offers().size());
-            each.offers().forEach(offered -> writeOffered(out, offered));
-}
-case Result.Locked locked -> {
-out.u8(LOCKED);
-            out.varint(locked.token());
-            out.varint(locked.remainingNanos());
-}
-case Result.Touched touched -> {
-out.u8(TOUCHED);
-            out.varint(touched.missed().size());
-            touched.missed().forEach(out::varint);
-}
-case Result.Declared declared -> {
-out.u8(declared.isPartial() ? PARTLY_DECLARED : DECLARED);
-            out.varint(declared.index());
-            out.message(declared.changes());
-            if (declared.isPartial()) {
-                out.message(declared.refused());
-                out.message(declared.deferred());
+            case Result.Flag flag -> {
+                out.u8(FLAG);
+                out.bool(flag.value());
             }
-}
-case Result.Done _ -> out.u8(DONE);
-
-}
+            case Result.Received received -> {
+                out.u8(RECEIVED);
+                out.varint(received.queue());
+                out.varint(received.receipt());
+                out.longs(received.sequences());
+                out.longs(received.attempts());
+            }
+            case Result.Offered offered -> {
+                out.u8(OFFERED);
+                writeOffered(out, offered);
+            }
+            case Result.Step step -> {
+                out.u8(STEP);
+                out.u8(step.verdict().code());
+                out.varint(step.position());
+            }
+            case Result.Polled polled -> writePolled(out, polled);
+            case Result.Previous previous -> {
+                out.u8(PREVIOUS);
+                out.bool(previous.done());
+                out.optionalBytes(previous.value());
+                out.varint(previous.version());
+            }
+            case Result.Failed failed -> {
+                out.u8(FAILED);
+                out.u8(failed.reason().code());
+                out.message(failed.message());
+            }
+            case Result.MapCreated created -> {
+                out.u8(MAP_CREATED);
+                out.varint(created.keyLevel());
+            }
+            case Result.Redriven page -> {
+                out.u8(REDRIVEN);
+                out.varint(page.count());
+                out.varint(page.next());
+                out.varint(page.cutoff());
+            }
+            case Result.Count count -> {
+                out.u8(COUNT);
+                out.varint(count.value());
+            }
+            case Result.OfferedEach each -> {
+                out.u8(OFFERED_EACH);
+                out.varint(each.offers().size());
+                each.offers().forEach(offered -> writeOffered(out, offered));
+            }
+            case Result.Locked locked -> {
+                out.u8(LOCKED);
+                out.varint(locked.token());
+                out.varint(locked.remainingNanos());
+            }
+            case Result.Touched touched -> {
+                out.u8(TOUCHED);
+                out.varint(touched.missed().size());
+                touched.missed().forEach(out::varint);
+            }
+            case Result.Declared declared -> {
+                out.u8(declared.isPartial() ? PARTLY_DECLARED : DECLARED);
+                out.varint(declared.index());
+                out.message(declared.changes());
+                if (declared.isPartial()) {
+                    out.message(declared.refused());
+                    out.message(declared.deferred());
+                }
+            }
+            case Result.Done _ -> out.u8(DONE);
+        }
     }
 
     /**

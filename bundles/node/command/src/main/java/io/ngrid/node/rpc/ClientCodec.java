@@ -132,43 +132,42 @@ public final class ClientCodec {
     private static void write(ByteWriter out, Request request) {
         out.u8(VERSION);
         switch (request) {
-case Request.Write write -> {
-writeHeader(out, WRITE, write.session(), write.sequence());
-            out.varint(write.floor());
-            out.longs(write.closed());
-            out.bool(write.resent());
-            out.varint(write.wake());
-            write.action().encode(out);
-}
-case Request.Batch batch -> {
-out.u8(BATCH);
-            out.bytes(batch.payload());
-}
-case Request.Read read -> {
-boolean hasEpoch = read.epoch() != Request.Read.NO_EPOCH;
-            writeHeader(out, hasEpoch ? READ_IN_EPOCH : READ, read.session(), read.read());
-            out.varint(read.after());
-            out.varint(read.timeoutMillis());
-            QueryCodec.write(out, read.query());
-            if (hasEpoch) {
-                out.varint(read.epoch());
+            case Request.Write write -> {
+                writeHeader(out, WRITE, write.session(), write.sequence());
+                out.varint(write.floor());
+                out.longs(write.closed());
+                out.bool(write.resent());
+                out.varint(write.wake());
+                write.action().encode(out);
             }
-}
-case Request.Open open -> writeHeader(out, OPEN, open.session(), open.start());
-case Request.Interest interest -> {
-out.u8(INTEREST);
-            out.string(interest.queue());
-            out.bool(interest.room());
-            out.varint(interest.waiters());
-}
-case Request.Decline decline -> {
-out.u8(DECLINE);
-            out.string(decline.queue());
-            out.bool(decline.room());
-            out.varint(decline.wake());
-}
-
-}
+            case Request.Batch batch -> {
+                out.u8(BATCH);
+                out.bytes(batch.payload());
+            }
+            case Request.Read read -> {
+                boolean hasEpoch = read.epoch() != Request.Read.NO_EPOCH;
+                writeHeader(out, hasEpoch ? READ_IN_EPOCH : READ, read.session(), read.read());
+                out.varint(read.after());
+                out.varint(read.timeoutMillis());
+                QueryCodec.write(out, read.query());
+                if (hasEpoch) {
+                    out.varint(read.epoch());
+                }
+            }
+            case Request.Open open -> writeHeader(out, OPEN, open.session(), open.start());
+            case Request.Interest interest -> {
+                out.u8(INTEREST);
+                out.string(interest.queue());
+                out.bool(interest.room());
+                out.varint(interest.waiters());
+            }
+            case Request.Decline decline -> {
+                out.u8(DECLINE);
+                out.string(decline.queue());
+                out.bool(decline.room());
+                out.varint(decline.wake());
+            }
+        }
     }
 
     public static byte[] encode(Response response) {
@@ -224,73 +223,73 @@ out.u8(DECLINE);
 
     private static void writeResponse(ByteWriter out, Response response) {
         switch (response) {
-case Response.Abridged abridged -> {
-out.u8(ABRIDGED);
-            writeResponse(out, abridged.response());
-            out.varint(abridged.queue());
-            out.longs(abridged.elements());
-            out.varint(abridged.index());
-            out.varint(abridged.checksum());
-}
-case Response.Executed executed -> {
-writeHeader(out, EXECUTED, executed.session(), executed.sequence());
-            ResultCodec.write(out, executed.result());
-            out.arrays(executed.bodies());
-}
-case Response.Results results -> {
-writeHeader(out, RESULTS, results.session(), results.first());
-            out.varint(results.results().size());
-            for (Outcome.Part part : results.results()) {
-                out.varint(part.count());
-                ResultCodec.write(out, ((Outcome.Executed) part.outcome()).result());
+            case Response.Abridged abridged -> {
+                out.u8(ABRIDGED);
+                writeResponse(out, abridged.response());
+                out.varint(abridged.queue());
+                out.longs(abridged.elements());
+                out.varint(abridged.index());
+                out.varint(abridged.checksum());
             }
-}
-case Response.Answered answered -> {
-out.u8(ANSWERED);
-            out.varint(answered.read());
-            AnswerCodec.write(out, answered.answer());
-            out.arrays(answered.bodies());
-            out.varint(answered.index());
-}
-case Response.Part part -> {
-writeHeader(out, PART, part.session(), part.sequence());
-            out.varint(part.from());
-            out.arrays(part.bodies());
-}
-case Response.Unreadable unreadable -> {
-writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence());
-            out.longs(unreadable.elements());
-}
-case Response.Wake wake -> {
-out.u8(WAKE);
-            out.string(wake.queue());
-            out.bool(wake.room());
-            out.varint(wake.wake());
-}
-case Response.Opened opened -> {
-out.u8(OPENED);
-            out.uuid(opened.session());
-}
-case Response.ReadEmpty empty -> writeHeader(out, READ_EMPTY, empty.session(), empty.sequence());
-case Response.Settled settled -> writeHeader(out, SETTLED, settled.session(), settled.sequence());
-case Response.Gap gap -> {
-writeHeader(out, GAP, gap.session(), gap.sequence());
-            out.varint(gap.from());
-}
-case Response.SessionUnknown unknown -> writeHeader(out, SESSION_UNKNOWN, unknown.session(), unknown.sequence());
-case Response.NotExecuted rejected -> {
-writeHeader(out, NOT_EXECUTED, rejected.session(), rejected.sequence());
-            out.u8(rejected.reason().code());
-            out.message(rejected.message());
-}
-case Response.NotAnswered rejected -> {
-out.u8(NOT_ANSWERED);
-            out.varint(rejected.read());
-            out.u8(rejected.reason().code());
-            out.message(rejected.message());
-}
-
-}
+            case Response.Executed executed -> {
+                writeHeader(out, EXECUTED, executed.session(), executed.sequence());
+                ResultCodec.write(out, executed.result());
+                out.arrays(executed.bodies());
+            }
+            case Response.Results results -> {
+                writeHeader(out, RESULTS, results.session(), results.first());
+                out.varint(results.results().size());
+                for (Outcome.Part part : results.results()) {
+                    out.varint(part.count());
+                    ResultCodec.write(out, ((Outcome.Executed) part.outcome()).result());
+                }
+            }
+            case Response.Answered answered -> {
+                out.u8(ANSWERED);
+                out.varint(answered.read());
+                AnswerCodec.write(out, answered.answer());
+                out.arrays(answered.bodies());
+                out.varint(answered.index());
+            }
+            case Response.Part part -> {
+                writeHeader(out, PART, part.session(), part.sequence());
+                out.varint(part.from());
+                out.arrays(part.bodies());
+            }
+            case Response.Unreadable unreadable -> {
+                writeHeader(out, UNREADABLE, unreadable.session(), unreadable.sequence());
+                out.longs(unreadable.elements());
+            }
+            case Response.Wake wake -> {
+                out.u8(WAKE);
+                out.string(wake.queue());
+                out.bool(wake.room());
+                out.varint(wake.wake());
+            }
+            case Response.Opened opened -> {
+                out.u8(OPENED);
+                out.uuid(opened.session());
+            }
+            case Response.ReadEmpty empty -> writeHeader(out, READ_EMPTY, empty.session(), empty.sequence());
+            case Response.Settled settled -> writeHeader(out, SETTLED, settled.session(), settled.sequence());
+            case Response.Gap gap -> {
+                writeHeader(out, GAP, gap.session(), gap.sequence());
+                out.varint(gap.from());
+            }
+            case Response.SessionUnknown unknown ->
+                writeHeader(out, SESSION_UNKNOWN, unknown.session(), unknown.sequence());
+            case Response.NotExecuted rejected -> {
+                writeHeader(out, NOT_EXECUTED, rejected.session(), rejected.sequence());
+                out.u8(rejected.reason().code());
+                out.message(rejected.message());
+            }
+            case Response.NotAnswered rejected -> {
+                out.u8(NOT_ANSWERED);
+                out.varint(rejected.read());
+                out.u8(rejected.reason().code());
+                out.message(rejected.message());
+            }
+        }
     }
 
     private static Outcome.Part resultRun(ByteReader in) {

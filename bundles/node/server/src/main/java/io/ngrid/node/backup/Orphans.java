@@ -74,26 +74,34 @@ final class Orphans {
             return; // the state machine has rejected it too
         }
         switch (command) {
-case Command.Execute execute -> add(execute.action());
-case Command.Batch batch -> batch.steps().forEach(step -> IntStream.range(0, step.count()).forEach(i -> add(step.action(i))));
-case Command.OpenSession _, Command.CloseSession _, Command.DropElements _, Command.MarkDamaged _ -> {}
-case null -> {}
-}
+            case Command.Execute execute -> add(execute.action());
+            case Command.Batch batch ->
+                batch.steps().forEach(step -> IntStream.range(0, step.count()).forEach(i -> add(step.action(i))));
+            case Command.OpenSession _, Command.CloseSession _, Command.DropElements _, Command.MarkDamaged _ -> {}
+            case null -> {}
+        }
     }
 
     private void add(Action action) {
         switch (action) {
-case QueueAction.Offer offer -> of(offer.queue()).addAll(offer.bodies());
-case QueueAction.OfferDelayed offer -> of(offer.queue()).addAll(offer.bodies());
-case QueueAction.OfferWith offer -> of(offer.queue()).add(offer.body());
-case RestoreAction.AddElements restored -> restored.elements().forEach(element -> of(restored.queue()).add(element.body()));
-case CompositeAction.Idempotent idempotent -> add(idempotent.action());
-case CompositeAction.Atomically atomic -> atomic.steps().forEach(this::add);
-case CompositeAction.OfferEach each -> each.offers().forEach(this::add);
-case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> {}
-case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> {}
-case DeliveryAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> {}
-}
+            case QueueAction.Offer offer -> of(offer.queue()).addAll(offer.bodies());
+            case QueueAction.OfferDelayed offer -> of(offer.queue()).addAll(offer.bodies());
+            case QueueAction.OfferWith offer -> of(offer.queue()).add(offer.body());
+            case RestoreAction.AddElements restored ->
+                restored.elements().forEach(element -> of(restored.queue()).add(element.body()));
+            case CompositeAction.Idempotent idempotent -> add(idempotent.action());
+            case CompositeAction.Atomically atomic -> atomic.steps().forEach(this::add);
+            case CompositeAction.OfferEach each -> each.offers().forEach(this::add);
+            case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> {}
+            case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> {}
+            case DeliveryAction _,
+                    MapAction _,
+                    LockAction _,
+                    ElementAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> {}
+        }
     }
 
     private List<byte[]> of(String queue) {

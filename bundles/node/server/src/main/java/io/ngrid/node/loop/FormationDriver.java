@@ -116,13 +116,13 @@ final class FormationDriver {
         for (FormationEffect effect : effects) {
 
             switch (effect) {
-case FormationEffect.Send send -> node.send(send.to(), send.notice());
-case FormationEffect.Adopt adoption -> adopt.accept(adoption.entry());
-case FormationEffect.Found _ -> found.run();
-case FormationEffect.Discard _ -> discard.run();
-case FormationEffect.Excluded exclusion -> LOG.warn("state=refused node={}: {}", config.nodeId(), exclusion.reason());
-
-}
+                case FormationEffect.Send send -> node.send(send.to(), send.notice());
+                case FormationEffect.Adopt adoption -> adopt.accept(adoption.entry());
+                case FormationEffect.Found _ -> found.run();
+                case FormationEffect.Discard _ -> discard.run();
+                case FormationEffect.Excluded exclusion ->
+                    LOG.warn("state=refused node={}: {}", config.nodeId(), exclusion.reason());
+            }
         }
     }
 }

@@ -159,7 +159,8 @@ final class NodeLifecycle {
         }
         if (failure instanceof LinkageError
                 && String.valueOf(failure.getCause()).contains("OutOfMemoryError")) {
-            return "the JVM ran out of memory while it initialized or linked a class, and cannot use that class again:" + " restart the process. " + failure;
+            return "the JVM ran out of memory while it initialized or linked a class, and cannot use that class again:"
+                    + " restart the process. " + failure;
         }
         return "internal error, see the log: " + failure;
     }

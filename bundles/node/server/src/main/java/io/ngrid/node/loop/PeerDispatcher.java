@@ -167,22 +167,22 @@ final class PeerDispatcher implements TransportListener {
         if (!node.connections.isConnected(from) || (supervisor.lifecycle.isRemoved() && !isResponse)) {
             return;
         }
-observe(from, message, now);
+        observe(from, message, now);
         if (!(message instanceof SnapshotChunk || message instanceof SnapshotAck)) { // they have their own connection
             onContact(from, now);
         }
-if (supervisor.lifecycle.isDegraded() && !isResponse && !(message instanceof FormationNotice)) {
-// It neither votes nor acknowledges [D1].
-FormationNotice probe = supervisor.refillPolicy.probe(from, message, now);
-if (probe != null) {
-node.send(from.node(), probe);
-}
-} else {
-dispatch(from, message, now);
-}
-}
+        if (supervisor.lifecycle.isDegraded() && !isResponse && !(message instanceof FormationNotice)) {
+            // It neither votes nor acknowledges [D1].
+            FormationNotice probe = supervisor.refillPolicy.probe(from, message, now);
+            if (probe != null) {
+                node.send(from.node(), probe);
+            }
+        } else {
+            dispatch(from, message, now);
+        }
+    }
 
-private void observe(Member from, Message message, long now) {
+    private void observe(Member from, Message message, long now) {
         node.status.observe(from.node(), message, () -> now);
         if (message instanceof Heartbeat heartbeat) {
             node.peers.onHeartbeat(from, heartbeat, now);
@@ -192,23 +192,43 @@ private void observe(Member from, Message message, long now) {
         } else if (message instanceof ReplicationAck ack) {
             node.meters.acknowledged(from.node(), ack, now);
         }
-}
+    }
 
-private void dispatch(Member from, Message message, long now) {
-ProxyLink link = node.link();
-switch (message) {
-case ClientRequest request -> decoder.decode(from, request.body(), ClientCodec::decodeRequests, now).ifPresent(requests -> requests.forEach(each -> link.handleRequest(from, each)));
-case ClientResponse response -> decoder.decode(from, response.body(), ClientCodec::decodeResponses, now).ifPresent(responses -> responses.forEach(link::handleResponse));
-case ReplicationRequest request when node.group() != null && supervisor.memoryGate.declines(request, node.group()) -> node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);
-case ReplicationRequest _, ReplicationAck _, Heartbeat _, ElectionRequest _, ElectionResponse _, LeadershipTransfer _, LogFetch _, LogEntries _, SnapshotChunk _, SnapshotAck _, BodyRequest _, BodyResponse _, StorageHistories _, ClockReport _, LearnerNotice _ -> {
-if (node.group() != null) {
-node.group().received(from, message, now);
-}
-}
-case FormationNotice notice -> onFormationNotice(from, notice, now);
-case ManagementMessage _ -> throw new IllegalStateException("already delivered: " + message.getClass());
-}
-}
+    private void dispatch(Member from, Message message, long now) {
+        ProxyLink link = node.link();
+        switch (message) {
+            case ClientRequest request ->
+                decoder.decode(from, request.body(), ClientCodec::decodeRequests, now)
+                        .ifPresent(requests -> requests.forEach(each -> link.handleRequest(from, each)));
+            case ClientResponse response ->
+                decoder.decode(from, response.body(), ClientCodec::decodeResponses, now)
+                        .ifPresent(responses -> responses.forEach(link::handleResponse));
+            case ReplicationRequest request
+            when node.group() != null && supervisor.memoryGate.declines(request, node.group()) ->
+                node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);
+            case ReplicationRequest _,
+                    ReplicationAck _,
+                    Heartbeat _,
+                    ElectionRequest _,
+                    ElectionResponse _,
+                    LeadershipTransfer _,
+                    LogFetch _,
+                    LogEntries _,
+                    SnapshotChunk _,
+                    SnapshotAck _,
+                    BodyRequest _,
+                    BodyResponse _,
+                    StorageHistories _,
+                    ClockReport _,
+                    LearnerNotice _ -> {
+                if (node.group() != null) {
+                    node.group().received(from, message, now);
+                }
+            }
+            case FormationNotice notice -> onFormationNotice(from, notice, now);
+            case ManagementMessage _ -> throw new IllegalStateException("already delivered: " + message.getClass());
+        }
+    }
 
     /** [E8] Other data takes the place of heartbeats only while those are overdue, so that it normally costs no event. */
     private void onContact(Member from, long now) {

@@ -297,13 +297,22 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     }
 
     private static boolean hasData(Response response) {
-return switch (response) {
-case Response.Executed executed -> !executed.bodies().isEmpty();
-case Response.Answered _, Response.Part _ -> true;
-case Response.Abridged _ -> true; // it must not overtake the earlier parts of its result
-case Response.Results _, Response.Opened _, Response.Unreadable _, Response.ReadEmpty _, Response.Settled _, Response.Gap _, Response.SessionUnknown _, Response.NotExecuted _, Response.NotAnswered _, Response.Wake _ -> false;
-};
-}
+        return switch (response) {
+            case Response.Executed executed -> !executed.bodies().isEmpty();
+            case Response.Answered _, Response.Part _ -> true;
+            case Response.Abridged _ -> true; // it must not overtake the earlier parts of its result
+            case Response.Results _,
+                    Response.Opened _,
+                    Response.Unreadable _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.NotAnswered _,
+                    Response.Wake _ -> false;
+        };
+    }
 
     private Outbox outbox(Member to) {
         return new Outbox(limits, body -> sendTo(to, body));

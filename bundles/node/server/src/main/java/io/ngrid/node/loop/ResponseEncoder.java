@@ -39,17 +39,27 @@ final class ResponseEncoder {
     /** A write has been applied, so its caller must not see it as not executed [S4]. */
     private static Response failure(Response response, String problem) {
         return switch (response) {
-case Response.Answered answered -> {
-String message = "the leader cannot send the answer: " + problem + ". Request less, or call on the leader";
-            yield new Response.Answered(
-                    answered.read(), new Answer.Failed(Result.Reason.BAD_COMMAND, message), List.of());
-}
-case Response.Executed executed -> new Response.Settled(executed.session(), executed.sequence());
-case Response.Abridged abridged -> failure(abridged.response(), problem);
-case Response.Part part -> new Response.Settled(part.session(), part.sequence());
-// A result of this size is alone in its response.
-case Response.Results results -> new Response.Settled(results.session(), results.first());
-case Response.Opened _, Response.Unreadable _, Response.ReadEmpty _, Response.Settled _, Response.Gap _, Response.SessionUnknown _, Response.NotExecuted _, Response.NotAnswered _, Response.Wake _ -> throw new IllegalStateException("cannot send " + response.getClass() + ": " + problem);
-};
-}
+            case Response.Answered answered -> {
+                String message =
+                        "the leader cannot send the answer: " + problem + ". Request less, or call on the leader";
+                yield new Response.Answered(
+                        answered.read(), new Answer.Failed(Result.Reason.BAD_COMMAND, message), List.of());
+            }
+            case Response.Executed executed -> new Response.Settled(executed.session(), executed.sequence());
+            case Response.Abridged abridged -> failure(abridged.response(), problem);
+            case Response.Part part -> new Response.Settled(part.session(), part.sequence());
+            // A result of this size is alone in its response.
+            case Response.Results results -> new Response.Settled(results.session(), results.first());
+            case Response.Opened _,
+                    Response.Unreadable _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.NotAnswered _,
+                    Response.Wake _ ->
+                throw new IllegalStateException("cannot send " + response.getClass() + ": " + problem);
+        };
+    }
 }

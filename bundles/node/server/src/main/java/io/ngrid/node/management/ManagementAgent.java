@@ -209,29 +209,29 @@ public final class ManagementAgent implements AutoCloseable {
 
     private void received(NodeId from, Notice notice) {
         switch (notice) {
-case Notice.Report report -> onReport(from, report);
-case Notice.Clock clock -> scheduler.clock().received(from, clock.epochMillis());
-case Notice.RunningSchedules running -> scheduler.peers().received(from.value(), running.report());
-case Notice.Events more -> auditTrail.merge(more.entries());
-case Notice.CopyQuery query -> copyQueries.received(from, query);
-case Notice.CopyVerified answer -> keptFiles.received(from, answer);
-case Notice.Call call -> leader.received(from, call);
-case Notice.Reply reply -> leader.received(reply);
-case Notice.HolderQuery query -> peers.received(from, query);
-case Notice.Holders reply -> peers.replied(reply.id(), reply);
-case Notice.Question question -> sender.send(from, new Notice.Answer(question.id(), answers.apply(question.text())));
-case Notice.Answer reply -> peers.replied(reply.id(), reply);
-
-}
+            case Notice.Report report -> onReport(from, report);
+            case Notice.Clock clock -> scheduler.clock().received(from, clock.epochMillis());
+            case Notice.RunningSchedules running -> scheduler.peers().received(from.value(), running.report());
+            case Notice.Events more -> auditTrail.merge(more.entries());
+            case Notice.CopyQuery query -> copyQueries.received(from, query);
+            case Notice.CopyVerified answer -> keptFiles.received(from, answer);
+            case Notice.Call call -> leader.received(from, call);
+            case Notice.Reply reply -> leader.received(reply);
+            case Notice.HolderQuery query -> peers.received(from, query);
+            case Notice.Holders reply -> peers.replied(reply.id(), reply);
+            case Notice.Question question ->
+                sender.send(from, new Notice.Answer(question.id(), answers.apply(question.text())));
+            case Notice.Answer reply -> peers.replied(reply.id(), reply);
+        }
     }
 
-private void onReport(NodeId from, Notice.Report report) {
-if (report.report().node().equals(from.value())) {
-long now = System.nanoTime();
-reports.put(from, new Received(report.report(), report.conditions(), now));
-auditTrail.compare(from, report.digest(), now);
-}
-}
+    private void onReport(NodeId from, Notice.Report report) {
+        if (report.report().node().equals(from.value())) {
+            long now = System.nanoTime();
+            reports.put(from, new Received(report.report(), report.conditions(), now));
+            auditTrail.compare(from, report.digest(), now);
+        }
+    }
 
     private void accessDisk() {
         ownReport.measureDisk();

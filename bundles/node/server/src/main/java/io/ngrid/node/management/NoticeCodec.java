@@ -56,79 +56,78 @@ final class NoticeCodec {
     private static byte[] body(Notice notice) {
         return ByteWriter.encode(out -> {
             switch (notice) {
-case Notice.Report report -> {
-out.u8(REPORT);
-                out.fixed(report.digest());
-                write(out, report.report(), report.conditions());
-}
-case Notice.Events events -> {
-out.u8(EVENTS);
-                out.varint(events.entries().size());
-                events.entries().forEach(entry -> write(out, entry));
-}
-case Notice.Clock clock -> {
-out.u8(CLOCK);
-                out.fixed(clock.epochMillis());
-}
-case Notice.RunningSchedules running -> {
-out.u8(RUNNING_SCHEDULES);
-                out.varint(running.report().appliedIndex());
-                out.varint(running.report().names().size());
-                running.report().names().forEach(out::varint);
-}
-case Notice.CopyQuery query -> {
-out.u8(COPY_QUERY);
-                out.fixed(query.id());
-}
-case Notice.CopyVerified answer -> {
-out.u8(COPY_VERIFIED);
-                out.fixed(answer.id());
-                out.string(answer.cluster());
-                out.varint(answer.voters().size());
-                answer.voters().forEach(out::string);
-                out.varint(answer.replicationQuorum());
-}
-case Notice.Call call -> {
-out.u8(CALL);
-                out.fixed(call.id());
-                out.u8(call.command().code);
-                out.string(call.argument());
-}
-case Notice.HolderQuery query -> {
-out.u8(HOLDER_QUERY);
-                out.fixed(query.id());
-                out.string(query.queue());
-                out.varint(query.sequences().size());
-                query.sequences().forEach(out::varint);
-}
-case Notice.Question question -> {
-out.u8(QUESTION);
-                out.fixed(question.id());
-                out.string(question.text());
-}
-case Notice.Answer answer -> {
-out.u8(ANSWER);
-                out.fixed(answer.id());
-                out.bytes(answer.text().getBytes(StandardCharsets.UTF_8)); // it can exceed the limit of a string
-}
-case Notice.Holders holders -> {
-out.u8(HOLDERS);
-                out.fixed(holders.id());
-                out.varint(holders.holders().size());
-                holders.holders().forEach((sequence, holder) -> {
-                    out.varint(sequence);
-                    out.string(holder.consumer());
-                    out.varint(holder.heldMillis());
-                });
-}
-case Notice.Reply reply -> {
-out.u8(REPLY);
-                out.fixed(reply.id());
-                out.bool(reply.succeeded());
-                out.string(reply.text());
-}
-
-}
+                case Notice.Report report -> {
+                    out.u8(REPORT);
+                    out.fixed(report.digest());
+                    write(out, report.report(), report.conditions());
+                }
+                case Notice.Events events -> {
+                    out.u8(EVENTS);
+                    out.varint(events.entries().size());
+                    events.entries().forEach(entry -> write(out, entry));
+                }
+                case Notice.Clock clock -> {
+                    out.u8(CLOCK);
+                    out.fixed(clock.epochMillis());
+                }
+                case Notice.RunningSchedules running -> {
+                    out.u8(RUNNING_SCHEDULES);
+                    out.varint(running.report().appliedIndex());
+                    out.varint(running.report().names().size());
+                    running.report().names().forEach(out::varint);
+                }
+                case Notice.CopyQuery query -> {
+                    out.u8(COPY_QUERY);
+                    out.fixed(query.id());
+                }
+                case Notice.CopyVerified answer -> {
+                    out.u8(COPY_VERIFIED);
+                    out.fixed(answer.id());
+                    out.string(answer.cluster());
+                    out.varint(answer.voters().size());
+                    answer.voters().forEach(out::string);
+                    out.varint(answer.replicationQuorum());
+                }
+                case Notice.Call call -> {
+                    out.u8(CALL);
+                    out.fixed(call.id());
+                    out.u8(call.command().code);
+                    out.string(call.argument());
+                }
+                case Notice.HolderQuery query -> {
+                    out.u8(HOLDER_QUERY);
+                    out.fixed(query.id());
+                    out.string(query.queue());
+                    out.varint(query.sequences().size());
+                    query.sequences().forEach(out::varint);
+                }
+                case Notice.Question question -> {
+                    out.u8(QUESTION);
+                    out.fixed(question.id());
+                    out.string(question.text());
+                }
+                case Notice.Answer answer -> {
+                    out.u8(ANSWER);
+                    out.fixed(answer.id());
+                    out.bytes(answer.text().getBytes(StandardCharsets.UTF_8)); // it can exceed the limit of a string
+                }
+                case Notice.Holders holders -> {
+                    out.u8(HOLDERS);
+                    out.fixed(holders.id());
+                    out.varint(holders.holders().size());
+                    holders.holders().forEach((sequence, holder) -> {
+                        out.varint(sequence);
+                        out.string(holder.consumer());
+                        out.varint(holder.heldMillis());
+                    });
+                }
+                case Notice.Reply reply -> {
+                    out.u8(REPLY);
+                    out.fixed(reply.id());
+                    out.bool(reply.succeeded());
+                    out.string(reply.text());
+                }
+            }
         });
     }
 

@@ -138,8 +138,8 @@ class SavedReasonsTest {
         try (SavedState files = new NqueueStorageFactory().saved(directory.resolve("node"), file -> {})) {
             ReadOnlyQueue letters = letters(files);
             corrupt(String.valueOf(StoredReasons.key(letters)), "reason 2");
-            SavedReasons reasons =
-                    new SavedReasons(new SavedBodies(files), List.of(letters), StoredReasons.nextNumber(letters), reported::add);
+            SavedReasons reasons = new SavedReasons(
+                    new SavedBodies(files), List.of(letters), StoredReasons.nextNumber(letters), reported::add);
             assertThat(read(letters, reasons))
                     .hasSize(LETTERS)
                     .startsWith(SavedReasons.LOST)

@@ -198,7 +198,8 @@ class PreservedStateTest {
     }
 
     private static Consumer<SavedState.BodySink> reasons(TestGrid grid, ReadOnlyQueue queue) {
-        return sink -> StoredReasons.forEachRange(queue, 
+        return sink -> StoredReasons.forEachRange(
+                queue,
                 grid.state.deadLettersOf(queue),
                 (first, last) -> LongStream.rangeClosed(first, last)
                         .forEach(number -> sink.body(number, grid.bodies.read(StoredReasons.key(queue), number))));

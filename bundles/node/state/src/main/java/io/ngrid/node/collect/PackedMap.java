@@ -265,7 +265,7 @@ public final class PackedMap<V> implements Iterable<Node<V>> {
             }
             entries.add(entry);
         }
-        long last = entries.get(entries.size() - 1).key;
+        long last = entries.getLast().key;
         PackedMap<V> map = new PackedMap<>(this, recent, pages, size, bytes, last + 1);
         for (Node<V> entry : entries) {
             map = map.without(entry.key);

@@ -87,7 +87,8 @@ public sealed interface BodyChange {
         @Override
         public void forEachRelease(Consumer<Release> consumer) {
             queue.forEachRange((first, last) -> consumer.accept(new Release(queue.created(), first, last)));
-            StoredReasons.forEachRange(queue, (first, last) -> consumer.accept(new Release(StoredReasons.key(queue), first, last)));
+            StoredReasons.forEachRange(
+                    queue, (first, last) -> consumer.accept(new Release(StoredReasons.key(queue), first, last)));
         }
     }
 }

@@ -22,20 +22,20 @@ public final class BodyChanges {
             }
             BodyChange first = changes.get(from);
             switch (first) {
-case Put put -> {
-int[] starts = new int[to - from];
-                int[] ends = new int[to - from];
-                for (int i = 0; i < starts.length; i++) {
-                    Slice body = ((Put) changes.get(from + i)).body();
-                    starts[i] = body.from();
-                    ends[i] = body.to();
+                case Put put -> {
+                    int[] starts = new int[to - from];
+                    int[] ends = new int[to - from];
+                    for (int i = 0; i < starts.length; i++) {
+                        Slice body = ((Put) changes.get(from + i)).body();
+                        starts[i] = body.from();
+                        ends[i] = body.to();
+                    }
+                    bodies.put(put.queue(), put.sequence(), put.body().data(), starts, ends);
                 }
-                bodies.put(put.queue(), put.sequence(), put.body().data(), starts, ends);
-}
-case Release release -> bodies.release(release.queue(), release.first(), ((Release) changes.get(to - 1)).last());
-case BodyChange.PutAll _, BodyChange.ReleaseAll _ -> first.applyTo(bodies);
-
-}
+                case Release release ->
+                    bodies.release(release.queue(), release.first(), ((Release) changes.get(to - 1)).last());
+                case BodyChange.PutAll _, BodyChange.ReleaseAll _ -> first.applyTo(bodies);
+            }
             from = to;
         }
     }
@@ -60,13 +60,13 @@ case BodyChange.PutAll _, BodyChange.ReleaseAll _ -> first.applyTo(bodies);
         Map<Long, List<BodyChange>> puts = new LinkedHashMap<>();
         List<BodyChange> releases = new ArrayList<>();
         for (BodyChange change : changes) {
-List<BodyChange> group = switch (change) {
-case Put put -> puts.computeIfAbsent(put.queue(), _ -> new ArrayList<>());
-case BodyChange.PutAll all -> puts.computeIfAbsent(all.queue(), _ -> new ArrayList<>());
-case Release _, BodyChange.ReleaseAll _ -> releases;
-};
-group.add(change);
-}
+            List<BodyChange> group = switch (change) {
+                case Put put -> puts.computeIfAbsent(put.queue(), _ -> new ArrayList<>());
+                case BodyChange.PutAll all -> puts.computeIfAbsent(all.queue(), _ -> new ArrayList<>());
+                case Release _, BodyChange.ReleaseAll _ -> releases;
+            };
+            group.add(change);
+        }
         List<BodyChange> sorted = new ArrayList<>(changes.size());
         puts.values().forEach(sorted::addAll);
         sorted.addAll(releases);

@@ -41,20 +41,20 @@ final class CatalogExecution {
         this.level = level;
     }
 
-Result run(CatalogAction action) {
-return switch (action) {
-case CatalogAction.RenewTemporary renew -> execute(renew);
-case CatalogAction.CreateQueue create -> execute(create);
-case CatalogAction.CreateMap create -> execute(create);
-case CatalogAction.CreateTemporary create -> execute(create);
-case CatalogAction.CreateSubscription create -> execute(create);
-case CatalogAction.DefineQueue define -> execute(define);
-case CatalogAction.DefineMap define -> execute(define);
-case CatalogAction.DeleteQueue delete -> execute(delete);
-case CatalogAction.DeleteMap delete -> execute(delete);
-case CatalogAction.DeleteSubscription delete -> execute(delete);
-};
-}
+    Result run(CatalogAction action) {
+        return switch (action) {
+            case CatalogAction.RenewTemporary renew -> execute(renew);
+            case CatalogAction.CreateQueue create -> execute(create);
+            case CatalogAction.CreateMap create -> execute(create);
+            case CatalogAction.CreateTemporary create -> execute(create);
+            case CatalogAction.CreateSubscription create -> execute(create);
+            case CatalogAction.DefineQueue define -> execute(define);
+            case CatalogAction.DefineMap define -> execute(define);
+            case CatalogAction.DeleteQueue delete -> execute(delete);
+            case CatalogAction.DeleteMap delete -> execute(delete);
+            case CatalogAction.DeleteSubscription delete -> execute(delete);
+        };
+    }
 
     /** Opening a queue or map creates it, unless its name has a tombstone. */
     private Result execute(CatalogAction.CreateQueue action) {
@@ -415,7 +415,10 @@ case CatalogAction.DeleteSubscription delete -> execute(delete);
                         before.topic(), settings.deliveries().topic())
                 || !Objects.equals(before.filter(), settings.deliveries().filter());
         QueueState changed = KeyConversion.step(
-                QueueTimes.restamped(existing.with(settings), execution.now()), Execution.MAX_TRANSITIONS, execution.now(), level);
+                QueueTimes.restamped(existing.with(settings), execution.now()),
+                Execution.MAX_TRANSITIONS,
+                execution.now(),
+                level);
         execution.store(existing, redirected ? declared(changed) : changed);
         if (existing.deadLetters() != null) {
             QueueState letters = execution.deadLetters(existing);

@@ -21,26 +21,32 @@ public final class CatalogLimit {
 
     /** Returns the reason for rejecting an action, or null if it creates nothing or the result fits. */
     public static @Nullable String rejection(GridState state, Action action) {
-return action instanceof CatalogAction change ? rejection(state, change) : null;
-}
+        return action instanceof CatalogAction change ? rejection(state, change) : null;
+    }
 
-private static @Nullable String rejection(GridState state, CatalogAction action) {
-return switch (action) {
-case CatalogAction.CreateQueue create -> {
-String name = create.settings().name(); // for a deleted name, applying reports the better reason
-yield state.tombstones().queues().containsKey(name) ? null : queueRejection(state, name);
-}
-case CatalogAction.CreateMap create -> {
-String name = create.settings().name();
-yield state.tombstones().maps().containsKey(name) ? null : mapRejection(state, name);
-}
-case CatalogAction.CreateTemporary _ -> rejection(state, "a temporary queue", 1, MAX - RESERVED);
-case CatalogAction.CreateSubscription create -> queueRejection(state, create.settings().name());
-case CatalogAction.DefineQueue define -> define.exists() ? null : queueRejection(state, define.settings().name());
-case CatalogAction.DefineMap define -> define.exists() ? null : mapRejection(state, define.settings().name());
-case CatalogAction.RenewTemporary _, CatalogAction.DeleteQueue _, CatalogAction.DeleteMap _, CatalogAction.DeleteSubscription _ -> null;
-};
-}
+    private static @Nullable String rejection(GridState state, CatalogAction action) {
+        return switch (action) {
+            case CatalogAction.CreateQueue create -> {
+                String name = create.settings().name(); // for a deleted name, applying reports the better reason
+                yield state.tombstones().queues().containsKey(name) ? null : queueRejection(state, name);
+            }
+            case CatalogAction.CreateMap create -> {
+                String name = create.settings().name();
+                yield state.tombstones().maps().containsKey(name) ? null : mapRejection(state, name);
+            }
+            case CatalogAction.CreateTemporary _ -> rejection(state, "a temporary queue", 1, MAX - RESERVED);
+            case CatalogAction.CreateSubscription create ->
+                queueRejection(state, create.settings().name());
+            case CatalogAction.DefineQueue define ->
+                define.exists() ? null : queueRejection(state, define.settings().name());
+            case CatalogAction.DefineMap define ->
+                define.exists() ? null : mapRejection(state, define.settings().name());
+            case CatalogAction.RenewTemporary _,
+                    CatalogAction.DeleteQueue _,
+                    CatalogAction.DeleteMap _,
+                    CatalogAction.DeleteSubscription _ -> null;
+        };
+    }
 
     private static @Nullable String queueRejection(GridState state, String name) {
         if (state.queue(name) != null || Names.isTemporary(name)) { // opening a temporary queue never creates it

@@ -37,16 +37,16 @@ final class CompositeExecution {
         this.now = now;
     }
 
-Result run(CompositeAction action) {
-return switch (action) {
-case CompositeAction.Atomically step -> execute(step);
-case CompositeAction.Idempotent once -> execute(once);
-case CompositeAction.OfferEach each -> execute(each);
-case CompositeAction.CheckCodec check -> execute(check);
-case CompositeAction.RecordMark mark -> execute(mark);
-case CompositeAction.Fence fence -> execute(fence);
-};
-}
+    Result run(CompositeAction action) {
+        return switch (action) {
+            case CompositeAction.Atomically step -> execute(step);
+            case CompositeAction.Idempotent once -> execute(once);
+            case CompositeAction.OfferEach each -> execute(each);
+            case CompositeAction.CheckCodec check -> execute(check);
+            case CompositeAction.RecordMark mark -> execute(mark);
+            case CompositeAction.Fence fence -> execute(fence);
+        };
+    }
 
     /**
      * Checks the conditions, then executes the acks, so that offers can use the room they free, and then the other
@@ -190,14 +190,14 @@ case CompositeAction.Fence fence -> execute(fence);
         return result instanceof Result.Failed ? result : null;
     }
 
-private static boolean isConditional(MapAction.OnKey write) {
-return switch (write) {
-case MapAction.Put put -> put.condition() != MapAction.Condition.ALWAYS;
-case MapAction.PutWithExpiry expiring -> isConditional(expiring.put());
-case MapAction.Remove remove -> remove.version() != null;
-case MapAction.PutWithTtl _ -> false;
-};
-}
+    private static boolean isConditional(MapAction.OnKey write) {
+        return switch (write) {
+            case MapAction.Put put -> put.condition() != MapAction.Condition.ALWAYS;
+            case MapAction.PutWithExpiry expiring -> isConditional(expiring.put());
+            case MapAction.Remove remove -> remove.version() != null;
+            case MapAction.PutWithTtl _ -> false;
+        };
+    }
 
     /** A rejection has no effect and does not consume the sequence. Any other result does, including a full queue. */
     private Result execute(CompositeAction.Idempotent action) {

@@ -18,7 +18,9 @@ final class DataLoss {
         DeliverySettings before = queue.settings().deliveries();
         DeliverySettings after = requested.deliveries();
         Duration ttl = after.elementTtl();
-        if (ttl != null && isLower(ttl, before.elementTtl()) && QueueTimes.wouldExpire(queue, ttl.toNanos(), execution.now())) {
+        if (ttl != null
+                && isLower(ttl, before.elementTtl())
+                && QueueTimes.wouldExpire(queue, ttl.toNanos(), execution.now())) {
             return "stored elements would expire";
         }
         Long letters = Settings.DEAD_LETTERS_MAX.get(after);

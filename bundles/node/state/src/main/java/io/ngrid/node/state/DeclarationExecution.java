@@ -47,13 +47,13 @@ final class DeclarationExecution {
         this.index = index;
     }
 
-Result run(DeclarationAction action) {
-return switch (action) {
-case DeclarationAction.DeclareQueue declare -> execute(declare);
-case DeclarationAction.DeclareMap declare -> execute(declare);
-case DeclarationAction.Restore restore -> execute(restore);
-};
-}
+    Result run(DeclarationAction action) {
+        return switch (action) {
+            case DeclarationAction.DeclareQueue declare -> execute(declare);
+            case DeclarationAction.DeclareMap declare -> execute(declare);
+            case DeclarationAction.Restore restore -> execute(restore);
+        };
+    }
 
     private Result execute(DeclarationAction.DeclareQueue action) {
         String name = action.settings().name();

@@ -78,23 +78,23 @@ final class DeliveryExecution {
         this.now = now;
     }
 
-Result run(DeliveryAction action) {
-return switch (action) {
-case DeliveryAction.Ack ack -> execute(ack);
-case DeliveryAction.Receive receive -> receives().execute(receive);
-case DeliveryAction.ReceiveFollowing receive -> receives().execute(receive);
-case DeliveryAction.ReceiveChosen receive -> receives().execute(receive);
-case DeliveryAction.Extend extend -> execute(extend);
-case DeliveryAction.Nack nack -> execute(nack);
-case DeliveryAction.Release release -> execute(release);
-case DeliveryAction.Abandon abandon -> execute(abandon);
-case DeliveryAction.Reject reject -> execute(reject);
-case DeliveryAction.AddDeadLetters add -> execute(add);
-case DeliveryAction.SendDeadLetter send -> execute(send);
-case DeliveryAction.Redrive redrive -> execute(redrive);
-case DeliveryAction.RedrivePage redrive -> execute(redrive);
-};
-}
+    Result run(DeliveryAction action) {
+        return switch (action) {
+            case DeliveryAction.Ack ack -> execute(ack);
+            case DeliveryAction.Receive receive -> receives().execute(receive);
+            case DeliveryAction.ReceiveFollowing receive -> receives().execute(receive);
+            case DeliveryAction.ReceiveChosen receive -> receives().execute(receive);
+            case DeliveryAction.Extend extend -> execute(extend);
+            case DeliveryAction.Nack nack -> execute(nack);
+            case DeliveryAction.Release release -> execute(release);
+            case DeliveryAction.Abandon abandon -> execute(abandon);
+            case DeliveryAction.Reject reject -> execute(reject);
+            case DeliveryAction.AddDeadLetters add -> execute(add);
+            case DeliveryAction.SendDeadLetter send -> execute(send);
+            case DeliveryAction.Redrive redrive -> execute(redrive);
+            case DeliveryAction.RedrivePage redrive -> execute(redrive);
+        };
+    }
 
     // ---- receiving
 
@@ -292,8 +292,8 @@ case DeliveryAction.RedrivePage redrive -> execute(redrive);
         }
         DeliveryRecord waiting =
                 delay > 0 ? record.returned(attempts, Deadlines.roundUp(now + delay)) : record.ready(attempts);
-        QueueState after =
-                KeyOrder.requeued(execution.due(queue, sequence, record), sequence, withError(queue, waiting, failure.reason()));
+        QueueState after = KeyOrder.requeued(
+                execution.due(queue, sequence, record), sequence, withError(queue, waiting, failure.reason()));
         after = execution.level() < ReplayLevels.FAIR_QUEUES
                 ? after
                 : KeyOrder.yieldToEarlier(after, sequence, record.orderingKey());
@@ -392,9 +392,10 @@ case DeliveryAction.RedrivePage redrive -> execute(redrive);
         return DONE;
     }
 
-private Result execute(DeliveryAction.SendDeadLetter action) {
-return execute(new DeliveryAction.AddDeadLetters(action.queue(), List.of(action.body().toArray()), DeliveryAction.SendDeadLetter.REASON));
-}
+    private Result execute(DeliveryAction.SendDeadLetter action) {
+        return execute(new DeliveryAction.AddDeadLetters(
+                action.queue(), List.of(action.body().toArray()), DeliveryAction.SendDeadLetter.REASON));
+    }
 
     private Result execute(DeliveryAction.Redrive action) {
         Result result = execute(new DeliveryAction.RedrivePage(action.queue(), action.max(), 0, Long.MAX_VALUE));

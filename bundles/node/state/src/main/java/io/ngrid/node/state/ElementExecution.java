@@ -33,20 +33,21 @@ final class ElementExecution {
         this.queues = queues;
     }
 
-Result run(ElementAction action) {
-return switch (action) {
-case ElementAction.Delete delete -> execute(delete);
-case ElementAction.Cancel cancel -> execute(cancel);
-case ElementAction.Retry retry -> execute(retry);
-case ElementAction.DeliverNow deliver -> execute(deliver);
-case ElementAction.Move move -> execute(move);
-case ElementAction.Pause pause -> execute(pause);
-case ElementAction.Bulk bulk -> execute(bulk);
-// These amend a stored result, and get here only if their session has none.
-case ElementAction.ReturnDamaged _, ElementAction.ReturnPolled _ -> Execution.invalid("there is no result from which to return elements");
-case ElementAction.ReturnRest _ -> new Result.Flag(false);
-};
-}
+    Result run(ElementAction action) {
+        return switch (action) {
+            case ElementAction.Delete delete -> execute(delete);
+            case ElementAction.Cancel cancel -> execute(cancel);
+            case ElementAction.Retry retry -> execute(retry);
+            case ElementAction.DeliverNow deliver -> execute(deliver);
+            case ElementAction.Move move -> execute(move);
+            case ElementAction.Pause pause -> execute(pause);
+            case ElementAction.Bulk bulk -> execute(bulk);
+            // These amend a stored result, and get here only if their session has none.
+            case ElementAction.ReturnDamaged _, ElementAction.ReturnPolled _ ->
+                Execution.invalid("there is no result from which to return elements");
+            case ElementAction.ReturnRest _ -> new Result.Flag(false);
+        };
+    }
 
     private Result execute(ElementAction.Delete action) {
         QueueState queue = execution.queue(action.queue());

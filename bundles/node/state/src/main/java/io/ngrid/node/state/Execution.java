@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * The caller builds one new state from it, so that an operation's effect and its stored result are committed
  * atomically.
  */
-final class Execution  {
+final class Execution {
     private static final Result OFFERED = new Result.Flag(true);
 
     /**
@@ -194,39 +194,41 @@ final class Execution  {
                 subscriptions);
     }
 
-/** Executes an action. The most frequent families come first, because a switch tests its cases in order. */
-Result run(Action action) {
-return switch (action) {
-case DeliveryAction delivery -> deliveries.run(delivery);
-case QueueAction queue -> queueExecution.run(queue);
-case CompositeAction composite -> composites().run(composite);
-case MapAction map -> mapExecution.run(map);
-case LockAction lock -> locks().run(lock);
-case ElementAction element -> new ElementExecution(this, queueExecution).run(element);
-case CatalogAction catalog -> catalogExecution.run(catalog);
-case DeclarationAction declaration -> declarations().run(declaration);
-case RestoreAction.AddElements restore -> queueExecution.execute(restore);
-case RestoreAction.AddKeys restore -> queueExecution.execute(restore);
-case RestoreAction.PutEntries restore -> mapExecution.execute(restore);
-case RestoreAction.MergeProducers restore -> composites().execute(restore);
-case RestoreAction.RaiseNumbers restore -> catalogExecution.execute(restore);
-};
-}
+    /** Executes an action. The most frequent families come first, because a switch tests its cases in order. */
+    Result run(Action action) {
+        return switch (action) {
+            case DeliveryAction delivery -> deliveries.run(delivery);
+            case QueueAction queue -> queueExecution.run(queue);
+            case CompositeAction composite -> composites().run(composite);
+            case MapAction map -> mapExecution.run(map);
+            case LockAction lock -> locks().run(lock);
+            case ElementAction element -> new ElementExecution(this, queueExecution).run(element);
+            case CatalogAction catalog -> catalogExecution.run(catalog);
+            case DeclarationAction declaration -> declarations().run(declaration);
+            case RestoreAction.AddElements restore -> queueExecution.execute(restore);
+            case RestoreAction.AddKeys restore -> queueExecution.execute(restore);
+            case RestoreAction.PutEntries restore -> mapExecution.execute(restore);
+            case RestoreAction.MergeProducers restore -> composites().execute(restore);
+            case RestoreAction.RaiseNumbers restore -> catalogExecution.execute(restore);
+        };
+    }
 
-private DeclarationExecution declarations() {
-return new DeclarationExecution(this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
-}
+    private DeclarationExecution declarations() {
+        return new DeclarationExecution(
+                this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
+    }
 
     // ---- used by the families of actions
 
     @Nullable
     QueueState queue(String name) {
         ReadOnlyQueue queue = queues.get(name).getOrNull();
-return queue == null ? null : QueueState.of(queue);
+        return queue == null ? null : QueueState.of(queue);
     }
 
     /** The queues at the time of this call. */
-    Iterable<QueueState> allQueues() { return queues.values().map(QueueState::of);
+    Iterable<QueueState> allQueues() {
+        return queues.values().map(QueueState::of);
     }
 
     @Nullable
@@ -474,18 +476,19 @@ return queue == null ? null : QueueState.of(queue);
     }
 
     Outcome run(Command command) {
-return switch (command) {
-case Command.Batch batch -> execute(batch);
-case Command.Execute execute -> execute(execute);
-case Command.OpenSession open -> open(open);
-case Command.CloseSession close -> close(close.session());
-case Command.MarkDamaged mark -> new Outcome.Executed(new DamageExecution(this).mark(mark));
-case Command.DropElements drop -> {
-QueueState queue = queue(drop.queue());
-yield new Outcome.Executed(queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
-}
-};
-}
+        return switch (command) {
+            case Command.Batch batch -> execute(batch);
+            case Command.Execute execute -> execute(execute);
+            case Command.OpenSession open -> open(open);
+            case Command.CloseSession close -> close(close.session());
+            case Command.MarkDamaged mark -> new Outcome.Executed(new DamageExecution(this).mark(mark));
+            case Command.DropElements drop -> {
+                QueueState queue = queue(drop.queue());
+                yield new Outcome.Executed(
+                        queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
+            }
+        };
+    }
 
     private Outcome execute(Command.Execute command) {
         SessionState session = sessions.get(command.session()).getOrNull();
@@ -520,10 +523,10 @@ yield new Outcome.Executed(queue != null && queue.isTemporary() ? queueExecution
         return outcome;
     }
 
-/** Returns null unless the action returns elements of one of the session's results. */
-private @Nullable SessionState withRestReturned(SessionState session, Action action) {
-return action instanceof ElementAction.ReturnRest rest ? PolledElements.returnRest(this, session, rest) : null;
-}
+    /** Returns null unless the action returns elements of one of the session's results. */
+    private @Nullable SessionState withRestReturned(SessionState session, Action action) {
+        return action instanceof ElementAction.ReturnRest rest ? PolledElements.returnRest(this, session, rest) : null;
+    }
 
     private Outcome execute(Command.Batch batch) {
         SessionState session = sessions.get(batch.session()).getOrNull();

@@ -243,8 +243,10 @@ public record ExpiryIndex(
     }
 
     private ExpiryIndex keysChanged(String name, @Nullable ReadOnlyQueue before, @Nullable ReadOnlyQueue after) {
-        int moreOrdered = (after == null ? 0 : KeyOrder.orderedCount(after)) - (before == null ? 0 : KeyOrder.orderedCount(before));
-        int moreKeys = (after == null ? 0 : Deduplication.keyCount(after)) - (before == null ? 0 : Deduplication.keyCount(before));
+        int moreOrdered = (after == null ? 0 : KeyOrder.orderedCount(after))
+                - (before == null ? 0 : KeyOrder.orderedCount(before));
+        int moreKeys = (after == null ? 0 : Deduplication.keyCount(after))
+                - (before == null ? 0 : Deduplication.keyCount(before));
         long oldWindow = before == null ? DeliveryRecord.NO_DEADLINE : windowEnd(before);
         long newWindow = after == null ? DeliveryRecord.NO_DEADLINE : windowEnd(after);
         return moreOrdered == 0 && moreKeys == 0 && oldWindow == newWindow

@@ -79,16 +79,16 @@ public final class FanOut {
 
     /** The steps or offers of a composite action, or else the action itself. */
     public static List<? extends Action> parts(Action action) {
-if (!(action instanceof CompositeAction composite)) {
-return List.of(action);
-}
-return switch (composite) {
-case CompositeAction.Atomically step -> step.steps();
-case CompositeAction.Idempotent once -> parts(once.action());
-case CompositeAction.OfferEach each -> each.offers();
-case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> List.of(action);
-};
-}
+        if (!(action instanceof CompositeAction composite)) {
+            return List.of(action);
+        }
+        return switch (composite) {
+            case CompositeAction.Atomically step -> step.steps();
+            case CompositeAction.Idempotent once -> parts(once.action());
+            case CompositeAction.OfferEach each -> each.offers();
+            case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> List.of(action);
+        };
+    }
 
     /** Whether an offer is a publication that enters a subscription. */
     static boolean reaches(QueueAction.Adding offer, ReadOnlyQueue subscription) {

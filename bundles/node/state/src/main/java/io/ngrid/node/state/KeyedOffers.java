@@ -119,7 +119,9 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         }
         QueueState after = queue;
         for (SavedKey key : action.keys()) {
-            after = Deduplication.remembers(after, key.digest()) ? after : Deduplication.withKey(after, key.digest(), 0, now - key.ageNanos());
+            after = Deduplication.remembers(after, key.digest())
+                    ? after
+                    : Deduplication.withKey(after, key.digest(), 0, now - key.ageNanos());
         }
         Result rejection = checkDedup(Deduplication.keyCount(after) - Deduplication.keyCount(queue));
         if (rejection != null) {

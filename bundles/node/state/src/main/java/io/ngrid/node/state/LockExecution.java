@@ -17,17 +17,17 @@ final class LockExecution {
         this.now = now;
     }
 
-Result run(LockAction action) {
-return switch (action) {
-case LockAction.Check check -> execute(check);
-case LockAction.Renew renew -> execute(renew);
-case LockAction.Acquire acquire -> execute(acquire);
-case LockAction.Release release -> execute(release);
-case LockAction.Await await -> execute(await);
-case LockAction.Break breaking -> execute(breaking);
-case LockAction.RaiseTokens raise -> execute(raise);
-};
-}
+    Result run(LockAction action) {
+        return switch (action) {
+            case LockAction.Check check -> execute(check);
+            case LockAction.Renew renew -> execute(renew);
+            case LockAction.Acquire acquire -> execute(acquire);
+            case LockAction.Release release -> execute(release);
+            case LockAction.Await await -> execute(await);
+            case LockAction.Break breaking -> execute(breaking);
+            case LockAction.RaiseTokens raise -> execute(raise);
+        };
+    }
 
     private Result execute(LockAction.Acquire action) {
         if (!isValidLease(action.leaseNanos())

@@ -37,20 +37,20 @@ final class MapExecution {
         this.now = now;
     }
 
-Result run(MapAction action) {
-return switch (action) {
-case MapAction.Put put -> execute(put);
-case MapAction.PutWithExpiry put -> execute(put);
-case MapAction.PutWithTtl put -> execute(put);
-case MapAction.Remove remove -> execute(remove);
-case MapAction.Add add -> execute(add);
-case MapAction.PutAll put -> execute(put);
-case MapAction.Touch touch -> execute(touch);
-case MapAction.Hold hold -> execute(hold);
-case MapAction.ClearMap clear -> execute(clear);
-case OwnerAction owned -> execution.owners().run(owned);
-};
-}
+    Result run(MapAction action) {
+        return switch (action) {
+            case MapAction.Put put -> execute(put);
+            case MapAction.PutWithExpiry put -> execute(put);
+            case MapAction.PutWithTtl put -> execute(put);
+            case MapAction.Remove remove -> execute(remove);
+            case MapAction.Add add -> execute(add);
+            case MapAction.PutAll put -> execute(put);
+            case MapAction.Touch touch -> execute(touch);
+            case MapAction.Hold hold -> execute(hold);
+            case MapAction.ClearMap clear -> execute(clear);
+            case OwnerAction owned -> execution.owners().run(owned);
+        };
+    }
 
     private Result execute(MapAction.Put action) {
         MapState map = execution.map(action.map());

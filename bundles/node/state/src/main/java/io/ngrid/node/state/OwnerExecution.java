@@ -32,13 +32,13 @@ final class OwnerExecution {
         this.now = execution.now();
     }
 
-Result run(OwnerAction action) {
-return switch (action) {
-case OwnerAction.Renew renew -> execute(renew);
-case OwnerAction.Hold hold -> execute(hold);
-case OwnerAction.Release release -> execute(release);
-};
-}
+    Result run(OwnerAction action) {
+        return switch (action) {
+            case OwnerAction.Renew renew -> execute(renew);
+            case OwnerAction.Hold hold -> execute(hold);
+            case OwnerAction.Release release -> execute(release);
+        };
+    }
 
     private Result execute(OwnerAction.Hold action) {
         EntryLeases.Owner owner = action.owner();

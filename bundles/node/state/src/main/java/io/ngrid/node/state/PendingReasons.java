@@ -31,15 +31,21 @@ public final class PendingReasons {
 
     /** Returns null if the answer that a state gave to a query is complete. */
     public static @Nullable PendingReasons of(GridState state, Query query, Answer answer) {
-List<Long> sequences = switch (answer) {
-case Answer.Value _ -> query instanceof Query.StackTrace trace ? List.of(trace.sequence()) : List.of();
-case Answer.Listing listing -> listing.sequences();
-case Answer.DeadLetters listed -> listed.letters().stream().map(Answer.DeadLetter::sequence).toList();
-case Answer.Count _, Answer.Elements _, Answer.Queue _, Answer.Deliveries _, Answer.Page _, Answer.Failed _ -> List.of();
-};
-if (sequences.isEmpty()) {
-return null;
-}
+        List<Long> sequences = switch (answer) {
+            case Answer.Value _ -> query instanceof Query.StackTrace trace ? List.of(trace.sequence()) : List.of();
+            case Answer.Listing listing -> listing.sequences();
+            case Answer.DeadLetters listed ->
+                listed.letters().stream().map(Answer.DeadLetter::sequence).toList();
+            case Answer.Count _,
+                    Answer.Elements _,
+                    Answer.Queue _,
+                    Answer.Deliveries _,
+                    Answer.Page _,
+                    Answer.Failed _ -> List.of();
+        };
+        if (sequences.isEmpty()) {
+            return null;
+        }
         ReadOnlyQueue queue = Objects.requireNonNull(state.queue(((Query.OnQueue) query).queue()));
         ReadOnlyQueue letters = state.deadLettersOf(queue);
         Map<Long, Long> numbers = new LinkedHashMap<>();

@@ -147,10 +147,12 @@ final class PolledElements {
         if (queue.origin() != null) {
             after = KeyOrder.unpolled(queue, sequence, record.dead(reason, execution.now(), options.size()));
         } else {
-            after = KeyOrder.unpolled((options.size() == 0 ? queue : queue.withSize(sequence, options.size())), sequence, record);
+            after = KeyOrder.unpolled(
+                    (options.size() == 0 ? queue : queue.withSize(sequence, options.size())), sequence, record);
         }
         // The expiry scan may have passed the element's position.
         execution.store(
-                queue, execution.level() < ReplayLevels.RETURNED_POLLS ? after : QueueTimes.restamped(after, execution.now()));
+                queue,
+                execution.level() < ReplayLevels.RETURNED_POLLS ? after : QueueTimes.restamped(after, execution.now()));
     }
 }

@@ -25,66 +25,75 @@ final class QueryEvaluator {
     private QueryEvaluator() {}
 
     static Answer answer(GridState state, Query query, int pageBytes) {
-return switch (query) {
-case Query.OnMap read -> {
-MapState map = state.map(read.map());
-yield map == null ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(read.map())) : answer(state, map, read, pageBytes);
-}
-case Query.OnQueue read -> {
-ReadOnlyQueue queue = state.queue(read.queue());
-yield queue == null ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(read.queue())) : answer(state, queue, read);
-}
-};
-}
+        return switch (query) {
+            case Query.OnMap read -> {
+                MapState map = state.map(read.map());
+                yield map == null
+                        ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(read.map()))
+                        : answer(state, map, read, pageBytes);
+            }
+            case Query.OnQueue read -> {
+                ReadOnlyQueue queue = state.queue(read.queue());
+                yield queue == null
+                        ? new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(read.queue()))
+                        : answer(state, queue, read);
+            }
+        };
+    }
 
     private static Answer answer(GridState state, MapState map, Query.OnMap query, int pageBytes) {
         return switch (query) {
-case Query.Get get -> {
-StoredValue value = map.entries().get(new ByteKey(get.key()));
-            yield value == null || state.expiry().isExpired(value, state.time(), state.level())
-                    ? new Answer.Value(null, 0)
-                    : new Answer.Value(value.value(), value.version());
-}
-case Query.SmallMap small -> isSmall(map)
-                    ? page(map, new Query.MapPage(small.map(), null, MAX_ANSWER), Integer.MAX_VALUE)
-                    : new Answer.Count(state.appliedIndex());
-case Query.MapSize _ -> new Answer.Count(map.size());
-case Query.MapPage page -> page(map, page, pageBytes);
-};
-}
+            case Query.Get get -> {
+                StoredValue value = map.entries().get(new ByteKey(get.key()));
+                yield value == null || state.expiry().isExpired(value, state.time(), state.level())
+                        ? new Answer.Value(null, 0)
+                        : new Answer.Value(value.value(), value.version());
+            }
+            case Query.SmallMap small ->
+                isSmall(map)
+                        ? page(map, new Query.MapPage(small.map(), null, MAX_ANSWER), Integer.MAX_VALUE)
+                        : new Answer.Count(state.appliedIndex());
+            case Query.MapSize _ -> new Answer.Count(map.size());
+            case Query.MapPage page -> page(map, page, pageBytes);
+        };
+    }
 
     private static Answer answer(GridState state, ReadOnlyQueue queue, Query.OnQueue query) {
         return switch (query) {
-case Query.QueueSize _ -> new Answer.Count(queue.size());
-case Query.Drainable _ -> new Answer.Count(queue.size() + queue.held().blocked());
-case Query.Browse browse -> browse.offset() < 0
-                    ? invalid("an offset of " + browse.offset())
-                    : browse.max() < 1
-                            ? invalid("at most " + browse.max() + " elements")
-                            : new Answer.Elements(
-                                    queue.created(),
-                                    queue.inDeliveryOrder(browse.offset(), Math.min(browse.max(), MAX_ANSWER)));
-case Query.Head _ -> {
-long head = Turns.head(queue, state.time());
-            yield new Answer.Elements(queue.created(), head == Turns.NONE ? List.of() : List.of(head));
-}
-case Query.BrowseFrom browse -> from(queue, browse.sequence(), browse.max());
-case Query.BrowseAfter browse -> after(queue, browse);
-case Query.QueueInfo _ -> new Answer.Queue(queue.settings(), queue.size());
-case Query.Listing listing -> listing.max() < 1
-                    ? invalid("at most " + listing.max() + " elements")
-                    : ElementQueries.list(state, queue, listing);
-case Query.Delayed delayed -> delayed.max() < 1
-                    ? invalid("at most " + delayed.max() + " elements")
-                    : ElementQueries.delayed(state, queue, delayed);
-case Query.Chosen chosen -> ElementQueries.chosen(state, queue, chosen);
-case Query.StackTrace _ -> new Answer.Value(null, 0); // PendingReasons adds it
+            case Query.QueueSize _ -> new Answer.Count(queue.size());
+            case Query.Drainable _ ->
+                new Answer.Count(queue.size() + queue.held().blocked());
+            case Query.Browse browse ->
+                browse.offset() < 0
+                        ? invalid("an offset of " + browse.offset())
+                        : browse.max() < 1
+                                ? invalid("at most " + browse.max() + " elements")
+                                : new Answer.Elements(
+                                        queue.created(),
+                                        queue.inDeliveryOrder(browse.offset(), Math.min(browse.max(), MAX_ANSWER)));
+            case Query.Head _ -> {
+                long head = Turns.head(queue, state.time());
+                yield new Answer.Elements(queue.created(), head == Turns.NONE ? List.of() : List.of(head));
+            }
+            case Query.BrowseFrom browse -> from(queue, browse.sequence(), browse.max());
+            case Query.BrowseAfter browse -> after(queue, browse);
+            case Query.QueueInfo _ -> new Answer.Queue(queue.settings(), queue.size());
+            case Query.Listing listing ->
+                listing.max() < 1
+                        ? invalid("at most " + listing.max() + " elements")
+                        : ElementQueries.list(state, queue, listing);
+            case Query.Delayed delayed ->
+                delayed.max() < 1
+                        ? invalid("at most " + delayed.max() + " elements")
+                        : ElementQueries.delayed(state, queue, delayed);
+            case Query.Chosen chosen -> ElementQueries.chosen(state, queue, chosen);
+            case Query.StackTrace _ -> new Answer.Value(null, 0); // PendingReasons adds it
 
-case Query.Paused _ -> new Answer.Count(queue.isPaused() ? 1 : 0);
-case Query.Deliveries _ -> DeliveryQueries.deliveries(state, queue);
-case Query.DeadLetters letters -> DeliveryQueries.letters(state, queue, letters);
-};
-}
+            case Query.Paused _ -> new Answer.Count(queue.isPaused() ? 1 : 0);
+            case Query.Deliveries _ -> DeliveryQueries.deliveries(state, queue);
+            case Query.DeadLetters letters -> DeliveryQueries.letters(state, queue, letters);
+        };
+    }
 
     private static Answer from(ReadOnlyQueue queue, long sequence, int max) {
         if (max < 1) {

@@ -46,16 +46,16 @@ final class QueueExecution {
         this.now = now;
     }
 
-Result run(QueueAction action) {
-return switch (action) {
-case QueueAction.Offer offer -> execute(offer);
-case QueueAction.OfferWith offer -> execute(offer);
-case QueueAction.Poll poll -> execute(poll);
-case QueueAction.OfferDelayed offer -> execute(offer);
-case QueueAction.Move move -> execute(move);
-case QueueAction.Clear clear -> execute(clear);
-};
-}
+    Result run(QueueAction action) {
+        return switch (action) {
+            case QueueAction.Offer offer -> execute(offer);
+            case QueueAction.OfferWith offer -> execute(offer);
+            case QueueAction.Poll poll -> execute(poll);
+            case QueueAction.OfferDelayed offer -> execute(offer);
+            case QueueAction.Move move -> execute(move);
+            case QueueAction.Clear clear -> execute(clear);
+        };
+    }
 
     private Result execute(QueueAction.Offer action) {
         QueueState queue = execution.queue(action.queue());
@@ -226,7 +226,8 @@ case QueueAction.Clear clear -> execute(clear);
                     SavedItems.toRecord(element, now), envelope, SavedItems.ownTtl(element, envelope));
             if (element.deadLetter() != null) {
                 after = after.skip(1);
-                letters = KeyOrder.insert(letters, sequence, execution.storeReason(after, letters, record, element.stackTrace()));
+                letters = KeyOrder.insert(
+                        letters, sequence, execution.storeReason(after, letters, record, element.stackTrace()));
             } else {
                 record = execution.storeError(after, letters, record, element.lastError());
                 if (SavedItems.isDelayedPublication(element, queue.settings().deliveries(), level)) {

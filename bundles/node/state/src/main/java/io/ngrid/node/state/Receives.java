@@ -82,7 +82,8 @@ final class Receives {
         }
         int allowed = allowed(queue, max);
         QueueState after = queue;
-        for (long sequence : queue.isBlocked() ? List.<Long>of() : QueueTimes.deliverable(queue, action.sequences(), now)) {
+        for (long sequence :
+                queue.isBlocked() ? List.<Long>of() : QueueTimes.deliverable(queue, action.sequences(), now)) {
             if (hasRoom(allowed)
                     && after.isReady(sequence)
                     && (!queue.isStrict() || after.readyFrom(0) == sequence)

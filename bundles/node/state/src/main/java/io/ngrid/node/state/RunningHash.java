@@ -53,98 +53,97 @@ final class RunningHash {
 
     private void add(@Nullable Outcome outcome) {
         switch (outcome) {
-case Outcome.Executed executed -> add(executed.result());
-case Outcome.Batch batch -> {
-add(BATCH);
-            for (Outcome.Part part : batch.parts()) {
-                add(part.count());
-                add(part.outcome());
+            case Outcome.Executed executed -> add(executed.result());
+            case Outcome.Batch batch -> {
+                add(BATCH);
+                for (Outcome.Part part : batch.parts()) {
+                    add(part.count());
+                    add(part.outcome());
+                }
             }
-}
-case Outcome.Gap gap -> {
-add(GAP);
-            add(gap.from());
-}
-case Outcome.Opened _ -> add(OPENED);
-case Outcome.Settled _ -> add(SETTLED);
-case Outcome.SessionUnknown _ -> add(SESSION_UNKNOWN);
-case null -> add(NOTHING);
-}
+            case Outcome.Gap gap -> {
+                add(GAP);
+                add(gap.from());
+            }
+            case Outcome.Opened _ -> add(OPENED);
+            case Outcome.Settled _ -> add(SETTLED);
+            case Outcome.SessionUnknown _ -> add(SESSION_UNKNOWN);
+            case null -> add(NOTHING);
+        }
     }
 
     private void add(Result result) {
         switch (result) {
-case Result.Flag flag -> {
-add(FLAG);
-            add(flag.value() ? 1 : 0);
-}
-case Result.Received received -> {
-add(RECEIVED);
-            add(received.queue());
-            add(received.receipt());
-            add(received.sequences().size());
-            received.sequences().forEach(this::add);
-            received.attempts().forEach(this::add);
-}
-case Result.Offered offered -> {
-add(OFFERED);
-            add(offered.verdict().code());
-            add(offered.sequence());
-}
-case Result.Step step -> {
-add(STEP);
-            add(step.verdict().code());
-            add(step.position());
-}
-case Result.Polled polled -> {
-add(POLLED);
-            add(polled.queue());
-            add(polled.sequences().size());
-            polled.sequences().forEach(this::add);
-}
-case Result.Previous previous -> {
-byte[] value = previous.value();
-            add(PREVIOUS);
-            add(previous.done() ? 1 : 0);
-            add(previous.version());
-            add(value == null ? 0 : 1);
-            add(value == null ? new byte[0] : value);
-}
-case Result.Failed failed -> {
-add(FAILED);
-            add(failed.reason().code());
-}
-case Result.MapCreated created -> {
-add(MAP_CREATED);
-            add(created.keyLevel());
-}
-case Result.Count count -> {
-add(COUNT);
-            add(count.value());
-}
-case Result.OfferedEach each -> {
-add(OFFERED_EACH);
-            add(each.offers().size());
-            each.offers().forEach(this::add);
-}
-case Result.Locked locked -> {
-add(LOCKED);
-            add(locked.token());
-}
-case Result.Touched touched -> {
-add(TOUCHED);
-            add(touched.missed().size());
-            touched.missed().forEach(position -> add(position.longValue()));
-}
-case Result.Declared declared -> {
-add(DECLARED);
-            add((declared.changes().isEmpty() ? 0 : 1) + (declared.isPartial() ? 2 : 0));
-}
-case Result.Done _, Result.Redriven _ -> {
-add(DONE); // released versions hash no field of Redriven
-}
-
-}
+            case Result.Flag flag -> {
+                add(FLAG);
+                add(flag.value() ? 1 : 0);
+            }
+            case Result.Received received -> {
+                add(RECEIVED);
+                add(received.queue());
+                add(received.receipt());
+                add(received.sequences().size());
+                received.sequences().forEach(this::add);
+                received.attempts().forEach(this::add);
+            }
+            case Result.Offered offered -> {
+                add(OFFERED);
+                add(offered.verdict().code());
+                add(offered.sequence());
+            }
+            case Result.Step step -> {
+                add(STEP);
+                add(step.verdict().code());
+                add(step.position());
+            }
+            case Result.Polled polled -> {
+                add(POLLED);
+                add(polled.queue());
+                add(polled.sequences().size());
+                polled.sequences().forEach(this::add);
+            }
+            case Result.Previous previous -> {
+                byte[] value = previous.value();
+                add(PREVIOUS);
+                add(previous.done() ? 1 : 0);
+                add(previous.version());
+                add(value == null ? 0 : 1);
+                add(value == null ? new byte[0] : value);
+            }
+            case Result.Failed failed -> {
+                add(FAILED);
+                add(failed.reason().code());
+            }
+            case Result.MapCreated created -> {
+                add(MAP_CREATED);
+                add(created.keyLevel());
+            }
+            case Result.Count count -> {
+                add(COUNT);
+                add(count.value());
+            }
+            case Result.OfferedEach each -> {
+                add(OFFERED_EACH);
+                add(each.offers().size());
+                each.offers().forEach(this::add);
+            }
+            case Result.Locked locked -> {
+                add(LOCKED);
+                add(locked.token());
+            }
+            case Result.Touched touched -> {
+                add(TOUCHED);
+                add(touched.missed().size());
+                touched.missed().forEach(position -> add(position.longValue()));
+            }
+            case Result.Declared declared -> {
+                add(DECLARED);
+                add((declared.changes().isEmpty() ? 0 : 1) + (declared.isPartial() ? 2 : 0));
+            }
+            case Result.Done _, Result.Redriven _ -> {
+                add(DONE); // released versions hash no field of Redriven
+            }
+        }
     }
 
     private void add(byte[] bytes) {

@@ -157,7 +157,8 @@ public final class SavedItems {
 
     /** Passes the deduplication keys of a queue to a consumer, oldest first. */
     public static void forEachKey(GridState state, ReadOnlyQueue queue, Consumer<SavedKey> to) {
-        Deduplication.forEachKey(queue, (key, time) ->
-                to.accept(new SavedKey(key, Math.min(state.time() - time, RestoreAction.MAX_NANOS))));
+        Deduplication.forEachKey(
+                queue,
+                (key, time) -> to.accept(new SavedKey(key, Math.min(state.time() - time, RestoreAction.MAX_NANOS))));
     }
 }

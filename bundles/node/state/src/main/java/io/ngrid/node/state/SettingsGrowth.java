@@ -15,15 +15,17 @@ record SettingsGrowth(ReadOnlyQueue queue, long bytes) {
         QueueSettings requested = requested(action);
         ReadOnlyQueue queue = requested == null ? null : state.queue(requested.name());
         // A fair queue has the turns of its keys already.
-        return requested == null || queue == null || queue.isFair() ? null : between(queue, QueueState.of(queue).with(requested));
+        return requested == null || queue == null || queue.isFair()
+                ? null
+                : between(queue, QueueState.of(queue).with(requested));
     }
 
-private static @Nullable QueueSettings requested(Action action) {
-if (action instanceof CatalogAction.DefineQueue command) {
-return command.settings();
-}
-return action instanceof DeclarationAction.DeclareQueue declaration ? declaration.settings() : null;
-}
+    private static @Nullable QueueSettings requested(Action action) {
+        if (action instanceof CatalogAction.DefineQueue command) {
+            return command.settings();
+        }
+        return action instanceof DeclarationAction.DeclareQueue declaration ? declaration.settings() : null;
+    }
 
     /** Returns null if the action adds no memory after all, because it is refused or repeats a declaration. */
     @Nullable

@@ -128,7 +128,8 @@ class KeptExpiredTest {
         pass(20);
         grid.run(offer("q", "new"));
 
-        assertThat(QueueTimes.countOfferedBy(queue("q"), grid.now() - 10 * SECOND)).isEqualTo(4);
+        assertThat(QueueTimes.countOfferedBy(queue("q"), grid.now() - 10 * SECOND))
+                .isEqualTo(4);
 
         grid.run(new CatalogAction.DefineQueue(QueueSettings.of("q", "bytes").with(KEPT), true));
         pass(1);

@@ -271,7 +271,10 @@ final class PreservedState {
             same("DeliverySettings.maxDeliveries", s -> queue(s).maxDeliveries(), 7),
             same("DeliverySettings.elementTtl", s -> hours(queue(s).ttlNanos()), 100),
             same("DeliverySettings.capacityBytes", s -> queue(s).hasRoom(1, 4_999), false),
-            same("DeliverySettings.strict", s -> queue(s).paused(false).isBlocked(), true),
+            same(
+                    "DeliverySettings.strict",
+                    s -> QueueState.of(queue(s)).paused(false).isBlocked(),
+                    true),
             same("Controls.paused", s -> queue(s).isPaused(), true),
             same("Controls.paused", s -> letters(s).isPaused(), false),
             same("DeliverySettings.deadLetters", s -> letters(s).size(), 1),

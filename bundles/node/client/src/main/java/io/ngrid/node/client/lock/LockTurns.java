@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ final class LockTurns {
     /** The lock is never free during a hand-over. After this many, it is released alone, so that singletons and {@code tryAcquire()} can take it. */
     static final int MAX_HAND_OVERS = 10;
 
-    private final Map<String, Set<Turn>> queues = new HashMap<>(); // guarded by this
+    private final Map<String, SequencedSet<Turn>> queues = new HashMap<>(); // guarded by this
 
     /** @param sendAttempt sends the thread's first attempt, if {@link #successorOf} chooses it */
     synchronized Turn join(String lock, Runnable sendAttempt) {
@@ -29,8 +29,8 @@ final class LockTurns {
      * @return the task that sends the attempt, which the caller must run; null if there is no such thread
      */
     synchronized @Nullable Runnable successorOf(String lock, long token) {
-        Set<Turn> queue = queues.get(lock);
-        Turn first = queue == null ? null : queue.iterator().next();
+        SequencedSet<Turn> queue = queues.get(lock);
+        Turn first = queue == null ? null : queue.getFirst();
         if (first == null
                 || first.previousToken != token
                 || first.earlierHandOvers >= MAX_HAND_OVERS
@@ -75,13 +75,13 @@ final class LockTurns {
             }
         }
 
-        private Set<Turn> queue() {
+        private SequencedSet<Turn> queue() {
             return Objects.requireNonNull(queues.get(lock));
         }
 
         private boolean isFirst() {
             synchronized (LockTurns.this) {
-                return queue().iterator().next() == this;
+                return queue().getFirst() == this;
             }
         }
 
@@ -105,12 +105,12 @@ final class LockTurns {
         /** The token is 0 if this thread has not acquired the lock. */
         void leave(long token) {
             synchronized (LockTurns.this) {
-                Set<Turn> queue = queue();
+                SequencedSet<Turn> queue = queue();
                 queue.remove(this);
                 if (queue.isEmpty()) {
                     queues.remove(lock);
                 } else {
-                    Turn next = queue.iterator().next();
+                    Turn next = queue.getFirst();
                     if (token != 0) {
                         next.earlierHandOvers = handedOver ? earlierHandOvers + 1 : 0;
                     }

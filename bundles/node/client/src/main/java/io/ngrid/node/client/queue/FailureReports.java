@@ -28,7 +28,8 @@ final class FailureReports {
     private static DeliveryAction.Failing traced(
             GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace) {
         GridState state = client.state();
-        ReadOnlyQueue queue = state == null ? null : state.queue(failure.delivery().queue());
+        ReadOnlyQueue queue =
+                state == null ? null : state.queue(failure.delivery().queue());
         if (trace == null || queue == null || queue.deadLetters() == null) {
             return failure;
         }

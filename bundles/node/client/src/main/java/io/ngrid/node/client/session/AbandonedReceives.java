@@ -5,7 +5,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
 
 /**
@@ -23,13 +23,13 @@ final class AbandonedReceives {
 
     private record Key(UUID session, long sequence) {}
 
-    private final Map<Key, String> queues = new LinkedHashMap<>();
+    private final SequencedMap<Key, String> queues = new LinkedHashMap<>();
 
     /** Records an abandoned receive that may have been executed. */
     void add(UUID session, long sequence, DeliveryAction.Leasing receive) {
         queues.put(new Key(session, sequence), receive.queue());
         if (queues.size() > MAX_TRACKED) {
-            queues.remove(queues.keySet().iterator().next());
+            queues.pollFirstEntry();
         }
     }
 

@@ -249,14 +249,21 @@ final class CallAdmission {
     /** Names the queue or map of the actions that can be large. All other calls take one turn together. */
     private static String target(Action action) {
         return switch (action) {
-case CompositeAction.Idempotent once -> target(once.action());
-case CompositeAction.Atomically step -> firstTarget(step.steps());
-case CompositeAction.OfferEach each -> firstTarget(each.offers());
-case MapAction write -> "map " + write.map();
-case QueueAction.Adding offer -> offer.queue();
-case DeliveryAction _, QueueAction _, CompositeAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> "";
-};
-}
+            case CompositeAction.Idempotent once -> target(once.action());
+            case CompositeAction.Atomically step -> firstTarget(step.steps());
+            case CompositeAction.OfferEach each -> firstTarget(each.offers());
+            case MapAction write -> "map " + write.map();
+            case QueueAction.Adding offer -> offer.queue();
+            case DeliveryAction _,
+                    QueueAction _,
+                    CompositeAction _,
+                    LockAction _,
+                    ElementAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> "";
+        };
+    }
 
     private static String firstTarget(List<? extends Action> parts) {
         return parts.stream()

@@ -186,22 +186,21 @@ final class CallCompleter {
     void expire(long now) {
         for (PendingCall<?> call = deadlines.firstDue(now); call != null; call = deadlines.firstDue(now)) {
             switch (call) {
-case PendingRead read when !read.sent
-                    && reads.inFlightCount() + writes.window().size() > 0
-                    && connection.canSend() -> failUnsent(read, now);
-case PendingRead read -> {
-reads.onTimedOut(read, now);
-                fail(read, timeouts.unanswered(read), now);
-}
-case PendingWrite write -> {
-switch (write.phase) {
-                    case QUEUED -> fail(write, timeouts.neverSent(writes.window()), now);
-                    case WAITING -> expireWait(write, now);
-                    case IN_FLIGHT -> expireInFlight(write, now);
+                case PendingRead read
+                when !read.sent && reads.inFlightCount() + writes.window().size() > 0 && connection.canSend() ->
+                    failUnsent(read, now);
+                case PendingRead read -> {
+                    reads.onTimedOut(read, now);
+                    fail(read, timeouts.unanswered(read), now);
                 }
-}
-
-}
+                case PendingWrite write -> {
+                    switch (write.phase) {
+                        case QUEUED -> fail(write, timeouts.neverSent(writes.window()), now);
+                        case WAITING -> expireWait(write, now);
+                        case IN_FLIGHT -> expireInFlight(write, now);
+                    }
+                }
+            }
         }
     }
 
@@ -266,8 +265,8 @@ switch (write.phase) {
         }
         for (PendingCall<?> call : unanswered.all()) {
             call.finished = false;
-// This first runs after the heap was full, when linking a switch could fail permanently [D5].
-if (call instanceof PendingRead read) {
+            // This first runs after the heap was full, when linking a switch could fail permanently [D5].
+            if (call instanceof PendingRead read) {
                 reads.add(read);
                 track(read);
             } else if (call instanceof PendingWrite write) {
@@ -304,17 +303,16 @@ if (call instanceof PendingRead read) {
     /** Removes a call from the pipeline or wait list that holds it, without completing its future. */
     void remove(PendingCall<?> call, long now) {
         switch (call) {
-case PendingWrite write -> {
-declineUnusedWake(write);
-            switch (write.phase) {
-                case QUEUED -> writes.dequeue(write);
-                case WAITING -> waiting.remove(write);
-                case IN_FLIGHT -> closeSequence(write);
+            case PendingWrite write -> {
+                declineUnusedWake(write);
+                switch (write.phase) {
+                    case QUEUED -> writes.dequeue(write);
+                    case WAITING -> waiting.remove(write);
+                    case IN_FLIGHT -> closeSequence(write);
+                }
             }
-}
-case PendingRead read -> reads.remove(read);
-
-}
+            case PendingRead read -> reads.remove(read);
+        }
         untrack(call, now);
     }
 

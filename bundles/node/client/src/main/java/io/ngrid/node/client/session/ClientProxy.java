@@ -169,19 +169,19 @@ public final class ClientProxy {
             completer.track(call);
             batcher.onSubmitted(call, writes.queuedCount() + reads.queuedCount() == 0, now);
             switch (call) {
-case PendingWrite write -> {
-                write.waitsFirst = false;
-                writes.add(write);
-                if (renews && connection.canSend()) {
-                    completer.renewalDelay.onSubmitted(write);
+                case PendingWrite write -> {
+                    write.waitsFirst = false;
+                    writes.add(write);
+                    if (renews && connection.canSend()) {
+                        completer.renewalDelay.onSubmitted(write);
+                    }
+                    // In an outage, the receive would time out although its wait has not ended.
+                    PendingWrite follower = isServed() ? ackFollowers.followerOf(write) : null;
+                    if (follower != null) {
+                        retry(follower, 0);
+                    }
                 }
-                // In an outage, the receive would time out although its wait has not ended.
-                PendingWrite follower = isServed() ? ackFollowers.followerOf(write) : null;
-                if (follower != null) {
-                    retry(follower, 0);
-                }
-            }
-case PendingRead read -> reads.add(read);
+                case PendingRead read -> reads.add(read);
             }
             flush();
         }
@@ -391,74 +391,78 @@ case PendingRead read -> reads.add(read);
             return;
         }
         switch (response) {
-case Response.Results results -> onResults(results.session(), results.first(), results.results());
-case Response.Executed executed -> {
-completer.releasesFor(executed, now).forEach(release -> submit(release, now));
-            onExecuted(
-                    writes.onResponse(executed.session(), executed.sequence(), now),
-                    executed.result(),
-                    executed.bodies());
-}
-case Response.Answered answered -> {
-PendingRead read = reads.inFlight(answered.read());
-            if (read != null) {
-                reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
-                completer.succeed(
-                        read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
+            case Response.Results results -> onResults(results.session(), results.first(), results.results());
+            case Response.Executed executed -> {
+                completer.releasesFor(executed, now).forEach(release -> submit(release, now));
+                onExecuted(
+                        writes.onResponse(executed.session(), executed.sequence(), now),
+                        executed.result(),
+                        executed.bodies());
             }
-}
-case Response.Wake wake -> onWake(wake);
-case Response.Opened opened -> {
-if (opened.session().equals(writes.session())) {
-                handshake.onOpened();
-                completer.backlog.onOutageEnded(lastId);
+            case Response.Answered answered -> {
+                PendingRead read = reads.inFlight(answered.read());
+                if (read != null) {
+                    reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
+                    completer.succeed(
+                            read,
+                            new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()),
+                            now);
+                }
             }
-}
-case Response.Part part -> {
-PendingWrite write = writes.inFlight(part.session(), part.sequence());
-            if (write != null && !write.returning) {
-                onPart(write, part);
+            case Response.Wake wake -> onWake(wake);
+            case Response.Opened opened -> {
+                if (opened.session().equals(writes.session())) {
+                    handshake.onOpened();
+                    completer.backlog.onOutageEnded(lastId);
+                }
             }
-}
-case Response.Unreadable unreadable -> {
-PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
-            if (write != null && write.consumes()) {
-                write.unreadable = write.unreadable.with(unreadable.elements());
-                write.parts.clear();
-                writes.resendSoon(write, now);
+            case Response.Part part -> {
+                PendingWrite write = writes.inFlight(part.session(), part.sequence());
+                if (write != null && !write.returning) {
+                    onPart(write, part);
+                }
             }
-}
-case Response.ReadEmpty empty -> onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
-case Response.Settled settled -> {
-PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
-            if (write != null) {
-                completer.fail(
-                        write,
-                        new OutcomeUnknownException(
-                                "outcome unknown: the leader could not return the result; see its log"),
-                        now);
+            case Response.Unreadable unreadable -> {
+                PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
+                if (write != null && write.consumes()) {
+                    write.unreadable = write.unreadable.with(unreadable.elements());
+                    write.parts.clear();
+                    writes.resendSoon(write, now);
+                }
             }
-}
-case Response.Gap gap -> {
-PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
-            if (write != null && gap.from() <= gap.sequence()) {
-                writes.onGap(write, gap.from(), now);
+            case Response.ReadEmpty empty -> onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
+            case Response.Settled settled -> {
+                PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
+                if (write != null) {
+                    completer.fail(
+                            write,
+                            new OutcomeUnknownException(
+                                    "outcome unknown: the leader could not return the result; see its log"),
+                            now);
+                }
             }
-}
-case Response.SessionUnknown unknown -> {
-if (unknown.session().equals(writes.session())) {
-                onSessionExpired();
+            case Response.Gap gap -> {
+                PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
+                if (write != null && gap.from() <= gap.sequence()) {
+                    writes.onGap(write, gap.from(), now);
+                }
             }
-}
-case Response.NotExecuted rejected -> onRejected(rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
-case Response.NotAnswered rejected -> {
-PendingRead read = reads.inFlight(rejected.read());
-            if (read != null) {
-                reads.onRejected(read, new Rejection(rejected.reason(), rejected.message()), now);
+            case Response.SessionUnknown unknown -> {
+                if (unknown.session().equals(writes.session())) {
+                    onSessionExpired();
+                }
             }
-}
-case Response.Abridged _ -> {} // ReplicaBodies passes it on with its bodies
-}
+            case Response.NotExecuted rejected ->
+                onRejected(
+                        rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
+            case Response.NotAnswered rejected -> {
+                PendingRead read = reads.inFlight(rejected.read());
+                if (read != null) {
+                    reads.onRejected(read, new Rejection(rejected.reason(), rejected.message()), now);
+                }
+            }
+            case Response.Abridged _ -> {} // ReplicaBodies passes it on with its bodies
+        }
         flush();
     }
 
@@ -499,10 +503,15 @@ case Response.Abridged _ -> {} // ReplicaBodies passes it on with its bodies
         }
         now = nowNanos;
         switch (outcome) {
-case Outcome.Batch batch -> onResults(operations.session(), batch.first(), batch.parts());
-case Outcome.Executed executed -> onExecuted(writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
-case Outcome.Opened _, Outcome.Settled _, Outcome.Gap _, Outcome.SessionUnknown _ -> {} // the leader reports these
-}
+            case Outcome.Batch batch -> onResults(operations.session(), batch.first(), batch.parts());
+            case Outcome.Executed executed ->
+                onExecuted(
+                        writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
+            case Outcome.Opened _,
+                    Outcome.Settled _,
+                    Outcome.Gap _,
+                    Outcome.SessionUnknown _ -> {} // the leader reports these
+        }
         flush();
     }
 

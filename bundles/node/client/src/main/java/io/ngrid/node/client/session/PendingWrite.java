@@ -157,18 +157,20 @@ public final class PendingWrite extends PendingCall<WriteResult> {
             return unreadable.request(action);
         }
         if (refusal != null) {
-return probe();
-}
+            return probe();
+        }
         if (action instanceof DeliveryAction.Receive receive && receive.max() > maxElements) {
             return new DeliveryAction.Receive(receive.queue(), maxElements, receive.leaseNanos(), receive.forClient());
         }
         return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
     }
 
-/** Only a receive gets the stored result without its expired leases [Q9]. */
-private Action probe() {
-return action instanceof DeliveryAction.Leasing receive ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos()) : Request.Write.PROBE;
-}
+    /** Only a receive gets the stored result without its expired leases [Q9]. */
+    private Action probe() {
+        return action instanceof DeliveryAction.Leasing receive
+                ? new DeliveryAction.Receive(receive.queue(), 0, receive.leaseNanos())
+                : Request.Write.PROBE;
+    }
 
     /** Returns the refusal if a result shows that no attempt of a refused write took effect, otherwise null. */
     @Nullable

@@ -76,13 +76,22 @@ public final class ReplicaBodies {
         }
     }
 
-private static boolean hasElements(Response response) {
-return switch (response) {
-case Response.Executed executed -> !executed.result().elements().isEmpty();
-case Response.Abridged _, Response.Part _, Response.Unreadable _ -> true;
-case Response.Results _, Response.Opened _, Response.ReadEmpty _, Response.Settled _, Response.Gap _, Response.SessionUnknown _, Response.NotExecuted _, Response.Answered _, Response.NotAnswered _, Response.Wake _ -> false;
-};
-}
+    private static boolean hasElements(Response response) {
+        return switch (response) {
+            case Response.Executed executed -> !executed.result().elements().isEmpty();
+            case Response.Abridged _, Response.Part _, Response.Unreadable _ -> true;
+            case Response.Results _,
+                    Response.Opened _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.Answered _,
+                    Response.NotAnswered _,
+                    Response.Wake _ -> false;
+        };
+    }
 
     /** Must be called after the replica or the proxy has made progress. Returns when it is due at the latest. */
     public long tick() {
@@ -119,19 +128,31 @@ case Response.Results _, Response.Opened _, Response.ReadEmpty _, Response.Settl
     }
 
     private void pass(Arrival arrival) {
-        if (arrival.response instanceof Response.Abridged abridged) {
-            List<byte[]> bodies = arrival.bodies;
-            if (bodies == null) {
-                incomplete.add(Call.of(abridged.response()));
+        switch (arrival.response) {
+            case Response.Abridged abridged -> {
+                List<byte[]> bodies = arrival.bodies;
+                if (bodies == null) {
+                    incomplete.add(Call.of(abridged.response()));
+                }
+                pass(abridged.response().with(bodies == null ? List.of() : bodies));
             }
-            pass(abridged.response().with(bodies == null ? List.of() : bodies));
-        } else if (arrival.response instanceof Response.OfElements response) {
-            if (response instanceof Response.Part part && part.from() == 0) {
+            case Response.Part part
+            when part.from() == 0 -> {
                 incomplete.remove(Call.of(part)); // the rest of the earlier attempt may be lost with its connection
+                pass(part);
             }
-            pass(response);
-        } else {
-            host.deliver(arrival.response);
+            case Response.OfElements response -> pass(response);
+            case Response.Unreadable _,
+                    Response.Opened _,
+                    Response.Results _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.Answered _,
+                    Response.NotAnswered _,
+                    Response.Wake _ -> host.deliver(arrival.response);
         }
     }
 

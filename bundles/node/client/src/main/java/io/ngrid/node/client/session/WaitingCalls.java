@@ -119,15 +119,16 @@ final class WaitingCalls {
     }
 
     static String queue(PendingWrite call) {
-if (call.action instanceof DeliveryAction.Receive receive) {
-return receive.queue();
-}
-return switch ((QueueAction) call.action) {
-case QueueAction.Adding offer -> offer.queue();
-case QueueAction.Poll poll -> poll.queue();
-case QueueAction.Move _, QueueAction.Clear _ -> throw new IllegalStateException("only polls, receives and offers wait, not " + call.action);
-};
-}
+        if (call.action instanceof DeliveryAction.Receive receive) {
+            return receive.queue();
+        }
+        return switch ((QueueAction) call.action) {
+            case QueueAction.Adding offer -> offer.queue();
+            case QueueAction.Poll poll -> poll.queue();
+            case QueueAction.Move _, QueueAction.Clear _ ->
+                throw new IllegalStateException("only polls, receives and offers wait, not " + call.action);
+        };
+    }
 
     private static Key listOf(PendingWrite call) {
         return call.waitsApart ? new Key(Request.Interest.ofPolls(queue(call)), false) : key(call);

@@ -154,12 +154,12 @@ public final class ApplyScheduler {
             return false; // a malformed command has no effect
         }
         return switch (command) {
-// The actions of a step have the same destination.
-case Command.Batch batch -> batch.steps().stream().anyMatch(step -> FanOut.publishes(step.action(0)));
-case Command.Execute execute -> FanOut.publishes(execute.action());
-case Command.OpenSession _, Command.CloseSession _, Command.DropElements _, Command.MarkDamaged _ -> false;
-};
-}
+            // The actions of a step have the same destination.
+            case Command.Batch batch -> batch.steps().stream().anyMatch(step -> FanOut.publishes(step.action(0)));
+            case Command.Execute execute -> FanOut.publishes(execute.action());
+            case Command.OpenSession _, Command.CloseSession _, Command.DropElements _, Command.MarkDamaged _ -> false;
+        };
+    }
 
     private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, ChangedNames names) {
         if (stopped) {

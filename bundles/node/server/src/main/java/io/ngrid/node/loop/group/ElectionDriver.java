@@ -179,36 +179,45 @@ final class ElectionDriver {
 
     private void execute(ElectionEffect effect) {
         switch (effect) {
-case ElectionEffect.Send send -> send(send.to(), send.message());
-case ElectionEffect.Echoed echoed -> replication.handle(new ReplicationEvent.Echoed(echoed.from(), echoed.round()));
-case ElectionEffect.Lead lead -> {
-changeLeader(lead.epoch(), context.self().node());
-            state.role = new LeaderRole(lead.epoch(), context, this, replication, time, state.now);
-            replication.handle(time.lead(lead.epoch(), lead.planned(), state.now));
-}
-case ElectionEffect.Follow follow -> {
-changeLeader(follow.epoch(), follow.leader());
-            replication.handle(new ReplicationEvent.Follow(follow.epoch(), follow.leader()));
-}
-case ElectionEffect.Fetch fetch -> replication.handle(new ReplicationEvent.FetchNeeded(fetch.from(), fetch.number()));
-case ElectionEffect.AppendFetched fetched -> replication.handle(new ReplicationEvent.EntriesFetched(fetched.entries()));
-case ElectionEffect.StopAdmitting stop when state.role != null -> {
-state.role.requests.hold();
-            replication.handle(new ReplicationEvent.PrepareTransfer(stop.to()));
-}
-case ElectionEffect.ResumeAdmitting _ when state.role != null -> {
-replication.handle(new ReplicationEvent.PrepareTransfer(null));
-            state.role.requests.resume();
-}
-case ElectionEffect.TransferFailed failed -> context.host().transferFailed(failed.reason());
-case ElectionEffect.WritesAllowed writes when state.role != null -> {
-int required = replication.configuration().quorums().replication();
-            replication.handle(new ReplicationEvent.WritesRefused(!writes.enough()));
-            state.role.requests.writesAllowed(writes.enough(), writes.reachable(), required);
-}
-case ElectionEffect.StopAdmitting _, ElectionEffect.ResumeAdmitting _, ElectionEffect.WritesAllowed _ -> {} // it has stepped down
-case ElectionEffect.PersistVote _ -> throw new IllegalStateException("a vote must be durable before the effects that follow it");
-}
+            case ElectionEffect.Send send -> send(send.to(), send.message());
+            case ElectionEffect.Echoed echoed ->
+                replication.handle(new ReplicationEvent.Echoed(echoed.from(), echoed.round()));
+            case ElectionEffect.Lead lead -> {
+                changeLeader(lead.epoch(), context.self().node());
+                state.role = new LeaderRole(lead.epoch(), context, this, replication, time, state.now);
+                replication.handle(time.lead(lead.epoch(), lead.planned(), state.now));
+            }
+            case ElectionEffect.Follow follow -> {
+                changeLeader(follow.epoch(), follow.leader());
+                replication.handle(new ReplicationEvent.Follow(follow.epoch(), follow.leader()));
+            }
+            case ElectionEffect.Fetch fetch ->
+                replication.handle(new ReplicationEvent.FetchNeeded(fetch.from(), fetch.number()));
+            case ElectionEffect.AppendFetched fetched ->
+                replication.handle(new ReplicationEvent.EntriesFetched(fetched.entries()));
+            case ElectionEffect.StopAdmitting stop
+            when state.role != null -> {
+                state.role.requests.hold();
+                replication.handle(new ReplicationEvent.PrepareTransfer(stop.to()));
+            }
+            case ElectionEffect.ResumeAdmitting _
+            when state.role != null -> {
+                replication.handle(new ReplicationEvent.PrepareTransfer(null));
+                state.role.requests.resume();
+            }
+            case ElectionEffect.TransferFailed failed -> context.host().transferFailed(failed.reason());
+            case ElectionEffect.WritesAllowed writes
+            when state.role != null -> {
+                int required = replication.configuration().quorums().replication();
+                replication.handle(new ReplicationEvent.WritesRefused(!writes.enough()));
+                state.role.requests.writesAllowed(writes.enough(), writes.reachable(), required);
+            }
+            case ElectionEffect.StopAdmitting _,
+                    ElectionEffect.ResumeAdmitting _,
+                    ElectionEffect.WritesAllowed _ -> {} // it has stepped down
+            case ElectionEffect.PersistVote _ ->
+                throw new IllegalStateException("a vote must be durable before the effects that follow it");
+        }
     }
 
     private void send(NodeId to, Message message) {

@@ -81,48 +81,50 @@ final class MessageRouter {
     private void route(Member from, Message message) {
         state.recordContact(from);
         switch (message) {
-case ReplicationRequest request -> {
-if (request.epoch() >= state.epoch) {
-                election.handle(new ElectionEvent.LeaderSeen(from, request.epoch()));
+            case ReplicationRequest request -> {
+                if (request.epoch() >= state.epoch) {
+                    election.handle(new ElectionEvent.LeaderSeen(from, request.epoch()));
+                }
+                replication.handle(new ReplicationEvent.Requested(from, request));
             }
-            replication.handle(new ReplicationEvent.Requested(from, request));
-}
-case ReplicationAck ack -> {
-context.rollbacks().onAck(from, ack);
-            if (ack.accepted() && state.role != null) {
-                context.fsyncs().acknowledgedByFollower(ack.index(), state.now);
+            case ReplicationAck ack -> {
+                context.rollbacks().onAck(from, ack);
+                if (ack.accepted() && state.role != null) {
+                    context.fsyncs().acknowledgedByFollower(ack.index(), state.now);
+                }
+                if (ack.epoch() > state.epoch) {
+                    election.handle(new ElectionEvent.EpochSeen(ack.epoch()));
+                }
+                replication.handle(new ReplicationEvent.Acked(from, ack));
             }
-            if (ack.epoch() > state.epoch) {
-                election.handle(new ElectionEvent.EpochSeen(ack.epoch()));
+            case Heartbeat heartbeat -> {
+                election.handle(new ElectionEvent.Received(from, heartbeat));
+                context.votes().whenDurable(() -> onHeartbeat(from, heartbeat));
             }
-            replication.handle(new ReplicationEvent.Acked(from, ack));
-}
-case Heartbeat heartbeat -> {
-election.handle(new ElectionEvent.Received(from, heartbeat));
-context.votes().whenDurable(() -> onHeartbeat(from, heartbeat));
-}
-case LogFetch fetch -> replication.handle(new ReplicationEvent.FetchReceived(from, fetch));
-case SnapshotChunk chunk -> {
-if (isCurrentLeader(from, chunk.epoch()) && state.role == null) {
-                snapshots.received(from, chunk);
+            case LogFetch fetch -> replication.handle(new ReplicationEvent.FetchReceived(from, fetch));
+            case SnapshotChunk chunk -> {
+                if (isCurrentLeader(from, chunk.epoch()) && state.role == null) {
+                    snapshots.received(from, chunk);
+                }
             }
-}
-case SnapshotAck ack -> {
-if (state.role != null) {
-                state.role.snapshots.acked(from, ack, state.now);
+            case SnapshotAck ack -> {
+                if (state.role != null) {
+                    state.role.snapshots.acked(from, ack, state.now);
+                }
             }
-}
-case BodyRequest request -> context.repairer().received(from, request);
-case BodyResponse response -> context.repairer().received(from, response);
-case LearnerNotice notice -> onLearnerNotice(from, notice.kind());
-case ClockReport report -> time.received(from, report, state.now);
-case ElectionResponse response -> {
-time.received(from, response);
-election.handle(new ElectionEvent.Received(from, response));
-}
-case ElectionRequest _, LeadershipTransfer _, LogEntries _ -> election.handle(new ElectionEvent.Received(from, message));
-case ClientRequest _, ClientResponse _, FormationNotice _, ManagementMessage _, StorageHistories _ -> throw new IllegalStateException("not a message for the cores: " + message.getClass());
-}
+            case BodyRequest request -> context.repairer().received(from, request);
+            case BodyResponse response -> context.repairer().received(from, response);
+            case LearnerNotice notice -> onLearnerNotice(from, notice.kind());
+            case ClockReport report -> time.received(from, report, state.now);
+            case ElectionResponse response -> {
+                time.received(from, response);
+                election.handle(new ElectionEvent.Received(from, response));
+            }
+            case ElectionRequest _, LeadershipTransfer _, LogEntries _ ->
+                election.handle(new ElectionEvent.Received(from, message));
+            case ClientRequest _, ClientResponse _, FormationNotice _, ManagementMessage _, StorageHistories _ ->
+                throw new IllegalStateException("not a message for the cores: " + message.getClass());
+        }
     }
 
     /** [M12] A learner that is too small counts as disconnected, so that no log is retained for it. It reconnects when it resumes. */

@@ -143,38 +143,44 @@ final class ReplicationDriver {
 
     private void execute(ReplicationEffect effect) {
         switch (effect) {
-case ReplicationEffect.Append append -> append(append.ticket(), append.entries());
-case ReplicationEffect.Send send -> {
-context.rollbacks().acknowledged(send.message());
-            context.host().send(send.to(), send.message());
-}
-case ReplicationEffect.Committed committed -> {
-state.commitIndex = committed.index();
-            context.applier().committed(state.commitIndex);
-}
-case ReplicationEffect.Answerable answerable -> {
-if (state.role != null) {
-                state.role.requests.answerable(answerable.index());
-            } else if (respondsAsFollower()) {
-                responder.answerable(answerable.index());
+            case ReplicationEffect.Append append -> append(append.ticket(), append.entries());
+            case ReplicationEffect.Send send -> {
+                context.rollbacks().acknowledged(send.message());
+                context.host().send(send.to(), send.message());
             }
-}
-case ReplicationEffect.ReadConfirmed read when state.role != null -> state.role.requests.readConfirmed(read.read(), read.index());
-case ReplicationEffect.Releasable releasable -> state.releaseIndex = releasable.index();
-case ReplicationEffect.SnapshotNeeded needed when state.role != null -> state.role.snapshots.needed(needed.to(), log.firstIndex(), state.now);
-case ReplicationEffect.SnapshotDone done when state.role != null -> state.role.snapshots.done(done.to());
-case ReplicationEffect.CaughtUp caughtUp -> election.accept(new ElectionEvent.CaughtUp(caughtUp.voter()));
-case ReplicationEffect.FetchEnded ended -> election.accept(new ElectionEvent.FetchEnded(ended.number(), ended.appended()));
-case ReplicationEffect.Configured configured -> {
-removed = configured.configuration().finallyRemoved();
-            context.host().configured(configured.configuration());
-            context.memory().configured(configured.configuration().allVoters());
-            context.agreement().configured(configured.configuration(), state.now);
-            election.accept(new ElectionEvent.Configured(configured.configuration()));
-}
-case ReplicationEffect.ReadConfirmed _, ReplicationEffect.SnapshotNeeded _, ReplicationEffect.SnapshotDone _ -> {} // it has stepped down
-case ReplicationEffect.Truncate _ -> throw new IllegalStateException("a truncation must be checked for a veto");
-}
+            case ReplicationEffect.Committed committed -> {
+                state.commitIndex = committed.index();
+                context.applier().committed(state.commitIndex);
+            }
+            case ReplicationEffect.Answerable answerable -> {
+                if (state.role != null) {
+                    state.role.requests.answerable(answerable.index());
+                } else if (respondsAsFollower()) {
+                    responder.answerable(answerable.index());
+                }
+            }
+            case ReplicationEffect.ReadConfirmed read
+            when state.role != null -> state.role.requests.readConfirmed(read.read(), read.index());
+            case ReplicationEffect.Releasable releasable -> state.releaseIndex = releasable.index();
+            case ReplicationEffect.SnapshotNeeded needed
+            when state.role != null -> state.role.snapshots.needed(needed.to(), log.firstIndex(), state.now);
+            case ReplicationEffect.SnapshotDone done when state.role != null -> state.role.snapshots.done(done.to());
+            case ReplicationEffect.CaughtUp caughtUp -> election.accept(new ElectionEvent.CaughtUp(caughtUp.voter()));
+            case ReplicationEffect.FetchEnded ended ->
+                election.accept(new ElectionEvent.FetchEnded(ended.number(), ended.appended()));
+            case ReplicationEffect.Configured configured -> {
+                removed = configured.configuration().finallyRemoved();
+                context.host().configured(configured.configuration());
+                context.memory().configured(configured.configuration().allVoters());
+                context.agreement().configured(configured.configuration(), state.now);
+                election.accept(new ElectionEvent.Configured(configured.configuration()));
+            }
+            case ReplicationEffect.ReadConfirmed _,
+                    ReplicationEffect.SnapshotNeeded _,
+                    ReplicationEffect.SnapshotDone _ -> {} // it has stepped down
+            case ReplicationEffect.Truncate _ ->
+                throw new IllegalStateException("a truncation must be checked for a veto");
+        }
     }
 
     private void append(long ticket, List<LogEntry> entries) {

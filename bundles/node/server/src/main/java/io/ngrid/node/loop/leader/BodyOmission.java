@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
@@ -41,7 +42,7 @@ final class BodyOmission {
     private final Map<Member, Receiver> receivers = new HashMap<>();
 
     /** The index that each node needs for the responses of this turn. */
-    private final Map<Member, Long> awaited = new LinkedHashMap<>();
+    private final SequencedMap<Member, Long> awaited = new LinkedHashMap<>();
 
     /** The newest first. */
     private final Deque<Addition> additions = new ArrayDeque<>();
@@ -117,7 +118,7 @@ final class BodyOmission {
     /** Called at the end of a turn, because responses are made while the effects of the replication core are being executed. */
     void announceCommits(BiConsumer<Member, Long> announce) {
         while (!awaited.isEmpty()) {
-            Member node = awaited.keySet().iterator().next();
+            Member node = awaited.sequencedKeySet().getFirst();
             announce.accept(node, Objects.requireNonNull(awaited.remove(node)));
         }
     }

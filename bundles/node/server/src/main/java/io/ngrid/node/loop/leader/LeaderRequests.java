@@ -165,21 +165,21 @@ public final class LeaderRequests {
 
     public void request(Member from, Request request, long now) {
         gate.setTime(now);
-switch (request) {
-case Request.Batch _, Request.Write _, Request.Read _, Request.Open _ -> admit(from, request, now);
-case Request.Interest interest -> {
-wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
-dispatchWakes(now);
-}
-case Request.Decline decline -> {
-wakes.complete(decline.wake());
-dispatchWakes(now);
-}
-}
-}
+        switch (request) {
+            case Request.Batch _, Request.Write _, Request.Read _, Request.Open _ -> admit(from, request, now);
+            case Request.Interest interest -> {
+                wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
+                dispatchWakes(now);
+            }
+            case Request.Decline decline -> {
+                wakes.complete(decline.wake());
+                dispatchWakes(now);
+            }
+        }
+    }
 
-private void admit(Member from, Request request, long now) {
-if (suspension != null) {
+    private void admit(Member from, Request request, long now) {
+        if (suspension != null) {
             reject(from, request, suspension);
         } else if (log.awaitsVoters()) {
             reject(from, request, AWAITS_VOTERS);
@@ -216,17 +216,17 @@ if (suspension != null) {
 
     private void propose(Member from, Request request) {
         switch (request) {
-case Request.Batch batch -> {
-if (batch.command().isExclusive() && admission.tracksExchanges(state)) {
-                writes.write(from, batch.writes().getFirst(), state);
-            } else {
-                writes.write(from, batch, state);
+            case Request.Batch batch -> {
+                if (batch.command().isExclusive() && admission.tracksExchanges(state)) {
+                    writes.write(from, batch.writes().getFirst(), state);
+                } else {
+                    writes.write(from, batch, state);
+                }
             }
-}
-case Request.Write write -> writes.write(from, write, state);
-case Request.Open open -> open(from, open);
-case Request.Read _, Request.Interest _, Request.Decline _ -> {} // they change no state
-}
+            case Request.Write write -> writes.write(from, write, state);
+            case Request.Open open -> open(from, open);
+            case Request.Read _, Request.Interest _, Request.Decline _ -> {} // they change no state
+        }
     }
 
     /** A session that is already open needs no entry, so reconnecting writes nothing. */
@@ -260,12 +260,13 @@ case Request.Read _, Request.Interest _, Request.Decline _ -> {} // they change 
 
     private void reject(Member to, Request request, Rejection rejection) {
         switch (request) {
-case Request.Open open -> out.respond(to, rejection.toResponse(open.session(), 0));
-case Request.Write write -> writes.reject(to, write, rejection);
-case Request.Batch batch -> batch.writes().forEach(write -> writes.reject(to, write, rejection));
-case Request.Read read -> out.respond(to, new Response.NotAnswered(read.read(), rejection.reason(), rejection.message()));
-case Request.Interest _, Request.Decline _ -> {} // they have no response
-}
+            case Request.Open open -> out.respond(to, rejection.toResponse(open.session(), 0));
+            case Request.Write write -> writes.reject(to, write, rejection);
+            case Request.Batch batch -> batch.writes().forEach(write -> writes.reject(to, write, rejection));
+            case Request.Read read ->
+                out.respond(to, new Response.NotAnswered(read.read(), rejection.reason(), rejection.message()));
+            case Request.Interest _, Request.Decline _ -> {} // they have no response
+        }
     }
 
     /** Ends an event loop iteration. Its writes are appended as one batch [R4], and its reads share one round [L1]. */

@@ -16,12 +16,16 @@ public final class NotLeaderResponder {
 
     public static void reject(Member from, Request request, LeaderRequests.Out out) {
         switch (request) {
-case Request.Write write -> out.respond(
-                    from,
-                    new Response.NotExecuted(write.session(), write.sequence(), RejectReason.NOT_LEADER, MESSAGE));
-case Request.Batch batch -> batch.writes().forEach(write -> reject(from, write, out));
-case Request.Read read -> out.respond(from, new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, MESSAGE));
-case Request.Open _, Request.Interest _, Request.Decline _ -> {} // the proxy repeats what the next leader needs
-}
+            case Request.Write write ->
+                out.respond(
+                        from,
+                        new Response.NotExecuted(write.session(), write.sequence(), RejectReason.NOT_LEADER, MESSAGE));
+            case Request.Batch batch -> batch.writes().forEach(write -> reject(from, write, out));
+            case Request.Read read ->
+                out.respond(from, new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, MESSAGE));
+            case Request.Open _,
+                    Request.Interest _,
+                    Request.Decline _ -> {} // the proxy repeats what the next leader needs
+        }
     }
 }

@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +98,7 @@ final class ReadAhead {
     private final Map<Long, List<Pass>> byQueue = new HashMap<>();
 
     /** All pages, oldest first. */
-    private final Set<Page> pages = new LinkedHashSet<>();
+    private final SequencedSet<Page> pages = new LinkedHashSet<>();
 
     /** The number of passes in {@link #byQueue}. */
     private int passes;
@@ -221,7 +221,7 @@ final class ReadAhead {
         pages.add(page);
         heapBytes += page.heapBytes;
         while (heapBytes > maxBytes && pages.size() > 1) {
-            remove(pages.iterator().next());
+            remove(pages.getFirst());
         }
         if (pass.wanted > page.last) { // concurrent consumers have overtaken it
             load(pass, pass.wanted, 4 * pass.requestedBytes);

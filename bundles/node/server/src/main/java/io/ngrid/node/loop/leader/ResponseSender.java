@@ -129,13 +129,13 @@ final class ResponseSender {
 
     private void send(Member to, UUID session, long sequence, Outcome outcome) {
         switch (outcome) {
-case Outcome.Executed executed -> sendExecuted(to, session, sequence, executed.result());
-case Outcome.Opened _ -> out.respond(to, new Response.Opened(session));
-case Outcome.Settled _ -> out.respond(to, new Response.Settled(session, sequence));
-case Outcome.Gap gap -> out.respond(to, new Response.Gap(session, sequence, gap.from()));
-case Outcome.SessionUnknown _ -> out.respond(to, new Response.SessionUnknown(session, sequence));
-case Outcome.Batch _ -> {} // its parts are sent instead
-}
+            case Outcome.Executed executed -> sendExecuted(to, session, sequence, executed.result());
+            case Outcome.Opened _ -> out.respond(to, new Response.Opened(session));
+            case Outcome.Settled _ -> out.respond(to, new Response.Settled(session, sequence));
+            case Outcome.Gap gap -> out.respond(to, new Response.Gap(session, sequence, gap.from()));
+            case Outcome.SessionUnknown _ -> out.respond(to, new Response.SessionUnknown(session, sequence));
+            case Outcome.Batch _ -> {} // its parts are sent instead
+        }
     }
 
     private void sendExecuted(Member to, UUID session, long sequence, Result result) {

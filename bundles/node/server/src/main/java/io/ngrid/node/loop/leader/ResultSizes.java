@@ -38,16 +38,27 @@ final class ResultSizes {
 
     /** The size of a stored result. Leased elements are omitted, because the memory budget bounds their number [Q33]. */
     static long of(Result result) {
-return switch (result) {
-case Result.Flag _, Result.Received _, Result.Offered _, Result.Step _, Result.Done _, Result.MapCreated _, Result.Declared _, Result.Count _, Result.Touched _, Result.Locked _, Result.Redriven _, Result.Failed _ -> 0;
-case Result.Polled polled -> ITEM_BYTES * polled.sequences().size();
-case Result.OfferedEach each -> ITEM_BYTES * each.offers().size();
-case Result.Previous previous -> {
-byte[] value = previous.value();
-yield value == null ? 0 : value.length;
-}
-};
-}
+        return switch (result) {
+            case Result.Flag _,
+                    Result.Received _,
+                    Result.Offered _,
+                    Result.Step _,
+                    Result.Done _,
+                    Result.MapCreated _,
+                    Result.Declared _,
+                    Result.Count _,
+                    Result.Touched _,
+                    Result.Locked _,
+                    Result.Redriven _,
+                    Result.Failed _ -> 0;
+            case Result.Polled polled -> ITEM_BYTES * polled.sequences().size();
+            case Result.OfferedEach each -> ITEM_BYTES * each.offers().size();
+            case Result.Previous previous -> {
+                byte[] value = previous.value();
+                yield value == null ? 0 : value.length;
+            }
+        };
+    }
 
     /** The size of the result of a write in a batch. A batch puts each key once, but many conditional removals can fail and return that value. */
     long expected(GridState state, Action action, long largestEarlierPut) {
@@ -58,17 +69,25 @@ yield value == null ? 0 : value.length;
     /** The size of the result, if the action follows all earlier proposals. */
     long expected(GridState state, Action action) {
         return switch (action) {
-case MapAction.OnKey write -> {
-Unapplied coming = unapplied.isEmpty()
-                    ? null
-                    : unapplied.get(new Footprint.Entry(write.map(), new ByteKey(write.key())));
-            yield Math.max(state.previousBytes(write), coming == null ? 0 : coming.bytes);
-}
-case QueueAction.Poll poll -> ITEM_BYTES * Math.min(poll.max(), state.readyCount(poll.queue()));
-case CompositeAction.OfferEach each -> ITEM_BYTES * each.offers().size();
-case DeliveryAction _, QueueAction _, CompositeAction _, MapAction _, LockAction _, ElementAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> 0;
-};
-}
+            case MapAction.OnKey write -> {
+                Unapplied coming = unapplied.isEmpty()
+                        ? null
+                        : unapplied.get(new Footprint.Entry(write.map(), new ByteKey(write.key())));
+                yield Math.max(state.previousBytes(write), coming == null ? 0 : coming.bytes);
+            }
+            case QueueAction.Poll poll -> ITEM_BYTES * Math.min(poll.max(), state.readyCount(poll.queue()));
+            case CompositeAction.OfferEach each -> ITEM_BYTES * each.offers().size();
+            case DeliveryAction _,
+                    QueueAction _,
+                    CompositeAction _,
+                    MapAction _,
+                    LockAction _,
+                    ElementAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> 0;
+        };
+    }
 
     /** Notes the large values that an action of a proposal writes. */
     void proposed(Action action, Proposal proposal) {

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -124,7 +125,7 @@ final class WakeScheduler {
     private static final class WaitList {
         final Key key;
         final LinkedHashMap<Member, Integer> waiters = new LinkedHashMap<>();
-        final Map<Long, Outstanding> outstanding = new LinkedHashMap<>();
+        final SequencedMap<Long, Outstanding> outstanding = new LinkedHashMap<>();
         private final Map<Member, Integer> unproposed = new HashMap<>();
         private final Deque<Expected> expected = new ArrayDeque<>();
         private long expectedCount;
@@ -255,7 +256,7 @@ final class WakeScheduler {
     private final Map<Long, WaitList> listsByWake = new HashMap<>();
 
     /** The wakes that have no proposal yet. All have one lifetime, so they are in the order of their expiry. */
-    private final Map<Long, Outstanding> expiring = new LinkedHashMap<>();
+    private final SequencedMap<Long, Outstanding> expiring = new LinkedHashMap<>();
 
     /** The lists that the next {@link #dispatch} visits: those that have changed or are not idle [Q35]. */
     private final Set<WaitList> active = new LinkedHashSet<>();
@@ -371,7 +372,7 @@ final class WakeScheduler {
         lastDispatchNanos = nowNanos;
         timers.removeDue(logTime, active::add);
         while (!expiring.isEmpty()) {
-            Map.Entry<Long, Outstanding> oldest = expiring.entrySet().iterator().next();
+            Map.Entry<Long, Outstanding> oldest = expiring.firstEntry();
             if (oldest.getValue().expiresNanos - nowNanos > 0) {
                 break;
             }
@@ -416,7 +417,7 @@ final class WakeScheduler {
         }
         long demand = list.outstanding.isEmpty()
                 ? now
-                : list.outstanding.values().iterator().next().logTime;
+                : list.outstanding.sequencedValues().getFirst().logTime;
         long next = DeliveryLimits.nextGrant(queue, demand);
         long interval = DeliveryLimits.intervalNanos(queue, rate);
         long grants = now < next ? 0 : 1 + (now - next) / interval;

@@ -32,7 +32,11 @@ final class LargestQueues {
 
     /** A queue is rejected only at a multiple of the free bytes, so it is selected before that even if another is far larger. */
     private static List<Usage> select(
-            List<ReadOnlyQueue> queues, Resource resource, ToLongFunction<ReadOnlyQueue> size, long minimumShare, long free) {
+            List<ReadOnlyQueue> queues,
+            Resource resource,
+            ToLongFunction<ReadOnlyQueue> size,
+            long minimumShare,
+            long free) {
         var sizes = queues.stream().mapToLong(size).summaryStatistics();
         long threshold = Math.max(minimumShare, Math.min(sizes.getMax() / 2, free));
         double ratio = sizes.getSum() / (double) Math.max(1, sizes.getSum() + free);

@@ -42,16 +42,22 @@ public final class DeadLetterNames {
     }
 
     private static @Nullable QueueSettings created(Action action) {
-if (!(action instanceof CatalogAction change)) {
-return null;
-}
-return switch (change) {
-case CatalogAction.CreateQueue create -> create.settings();
-case CatalogAction.CreateSubscription create -> create.settings();
-case CatalogAction.DefineQueue define -> define.exists() ? null : define.settings();
-case CatalogAction.CreateMap _, CatalogAction.DefineMap _, CatalogAction.DeleteQueue _, CatalogAction.DeleteMap _, CatalogAction.CreateTemporary _, CatalogAction.RenewTemporary _, CatalogAction.DeleteSubscription _ -> null;
-};
-}
+        if (!(action instanceof CatalogAction change)) {
+            return null;
+        }
+        return switch (change) {
+            case CatalogAction.CreateQueue create -> create.settings();
+            case CatalogAction.CreateSubscription create -> create.settings();
+            case CatalogAction.DefineQueue define -> define.exists() ? null : define.settings();
+            case CatalogAction.CreateMap _,
+                    CatalogAction.DefineMap _,
+                    CatalogAction.DeleteQueue _,
+                    CatalogAction.DeleteMap _,
+                    CatalogAction.CreateTemporary _,
+                    CatalogAction.RenewTemporary _,
+                    CatalogAction.DeleteSubscription _ -> null;
+        };
+    }
 
     /** The first free name for a queue's dead-letter queue, with a hash if it would be too long or contain two dots. */
     public static String nameFor(String queue, Predicate<String> isTaken) {

@@ -56,12 +56,14 @@ public final class Deduplication {
 
     /** The log time at which the oldest deduplication key expires. */
     public static long deadline(ReadOnlyQueue queue) {
-if (keyCount(queue) == 0) {
-return DeliveryRecord.NO_DEADLINE;
-}
-Duration window = queue.settings().deliveries().dedupWindow();
-return of(queue).deadline(Objects.requireNonNullElse(window, DeliverySettings.DEFAULT_DEDUP_WINDOW).toNanos());
-}
+        if (keyCount(queue) == 0) {
+            return DeliveryRecord.NO_DEADLINE;
+        }
+        Duration window = queue.settings().deliveries().dedupWindow();
+        return of(queue)
+                .deadline(Objects.requireNonNullElse(window, DeliverySettings.DEFAULT_DEDUP_WINDOW)
+                        .toNanos());
+    }
 
     private static DedupKeys of(ReadOnlyQueue queue) {
         return DeliveryState.of(queue).dedup();

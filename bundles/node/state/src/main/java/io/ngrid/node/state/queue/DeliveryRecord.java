@@ -54,7 +54,7 @@ public record DeliveryRecord(
     }
 
     /** {@link StatusTransitions} lists the legal changes. */
-public enum Status {
+    public enum Status {
         /** Available for delivery. */
         READY,
         /** Leased to a consumer. */

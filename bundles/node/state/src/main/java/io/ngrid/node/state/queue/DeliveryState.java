@@ -17,8 +17,28 @@ import org.jspecify.annotations.Nullable;
  * @param sizes element sizes, if the queue has a capacity in bytes
  * @param fairness the turns and limits of the keys [Q58]
  */
-record DeliveryState(SequenceSet early, Records records, Held held, Totals totals, ExpiryScan scan, ElementSizes sizes, OrderingKeys ordering, DedupKeys dedup, Controls controls, Fairness fairness) {
-    static final DeliveryState NONE = new DeliveryState(SequenceSet.NONE, Records.NONE, Held.NONE, Totals.NONE, ExpiryScan.NONE, ElementSizes.NONE, OrderingKeys.NONE, DedupKeys.NONE, Controls.NONE, Fairness.NONE);
+record DeliveryState(
+        SequenceSet early,
+        Records records,
+        Held held,
+        Totals totals,
+        ExpiryScan scan,
+        ElementSizes sizes,
+        OrderingKeys ordering,
+        DedupKeys dedup,
+        Controls controls,
+        Fairness fairness) {
+    static final DeliveryState NONE = new DeliveryState(
+            SequenceSet.NONE,
+            Records.NONE,
+            Held.NONE,
+            Totals.NONE,
+            ExpiryScan.NONE,
+            ElementSizes.NONE,
+            OrderingKeys.NONE,
+            DedupKeys.NONE,
+            Controls.NONE,
+            Fairness.NONE);
 
     static DeliveryState of(ReadOnlyQueue queue) {
         return QueueState.of(queue).deliveries();
@@ -105,8 +125,18 @@ record DeliveryState(SequenceSet early, Records records, Held held, Totals total
             return this;
         }
         StatusTransitions.check(sequence, before, record);
-OrderingKeys keys = ordering.changed(sequence, before, record);
-        return new DeliveryState(early, records.changed(sequence, before, none ? null : record), held.moved(before, record), totals, scan, sizes, keys, dedup, controls, fairness.changed(sequence, before, record, keys));
+        OrderingKeys keys = ordering.changed(sequence, before, record);
+        return new DeliveryState(
+                early,
+                records.changed(sequence, before, none ? null : record),
+                held.moved(before, record),
+                totals,
+                scan,
+                sizes,
+                keys,
+                dedup,
+                controls,
+                fairness.changed(sequence, before, record, keys));
     }
 
     /** Removes the record, size and due time of an element. */
@@ -136,8 +166,8 @@ OrderingKeys keys = ordering.changed(sequence, before, record);
     }
 
     DeliveryState expiredBelow(long sequence) {
-return with(new ExpiryScan(scan.offerTimes(), sequence));
-}
+        return with(new ExpiryScan(scan.offerTimes(), sequence));
+    }
 
     DeliveryState with(Reasons changed) {
         return with(records.with(changed));
@@ -163,16 +193,26 @@ return with(new ExpiryScan(scan.offerTimes(), sequence));
             waits = waits.withDamageChanged(record.key, null, record.value);
             keys = keys.changed(record.key, null, record.value);
         }
-        return new DeliveryState(early, loaded.with(options).with(waits), counted, totals, scan, sizes, keys.editing(null), dedup, controls, fairness);
+        return new DeliveryState(
+                early,
+                loaded.with(options).with(waits),
+                counted,
+                totals,
+                scan,
+                sizes,
+                keys.editing(null),
+                dedup,
+                controls,
+                fairness);
     }
 
     DeliveryState with(OfferTimes changed) {
-return with(scan.with(changed));
-}
+        return with(scan.with(changed));
+    }
 
-DeliveryState with(ExpiryScan changed) {
-return new DeliveryState(early, records, held, totals, changed, sizes, ordering, dedup, controls, fairness);
-}
+    DeliveryState with(ExpiryScan changed) {
+        return new DeliveryState(early, records, held, totals, changed, sizes, ordering, dedup, controls, fairness);
+    }
 
     DeliveryState with(ElementSizes changed) {
         return new DeliveryState(early, records, held, totals, scan, changed, ordering, dedup, controls, fairness);
@@ -186,16 +226,26 @@ return new DeliveryState(early, records, held, totals, changed, sizes, ordering,
 
     /** Removes all elements but keeps the counters. */
     DeliveryState cleared() {
-        return new DeliveryState(SequenceSet.NONE, records.cleared(), Held.NONE, totals, scan.with(OfferTimes.NONE), ElementSizes.NONE, OrderingKeys.NONE, dedup, controls, fairness.cleared());
+        return new DeliveryState(
+                SequenceSet.NONE,
+                records.cleared(),
+                Held.NONE,
+                totals,
+                scan.with(OfferTimes.NONE),
+                ElementSizes.NONE,
+                OrderingKeys.NONE,
+                dedup,
+                controls,
+                fairness.cleared());
     }
 
     DeliveryState with(Controls changed) {
-return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, changed, fairness);
-}
+        return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, changed, fairness);
+    }
 
     DeliveryState with(Grants changed) {
-return with(controls.with(changed));
-}
+        return with(controls.with(changed));
+    }
 
     DeliveryState with(Fairness changed) {
         return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, controls, changed);
@@ -216,6 +266,16 @@ return with(controls.with(changed));
 
     /** {@linkplain SequenceTree#editing Edits} the records and ordering keys in place; see {@link QueueState#editing}. */
     DeliveryState editing(@Nullable Object editor) {
-        return new DeliveryState(early, records.editing(editor), held, totals, scan, sizes, ordering.editing(editor), dedup, controls, fairness.editing(editor));
+        return new DeliveryState(
+                early,
+                records.editing(editor),
+                held,
+                totals,
+                scan,
+                sizes,
+                ordering.editing(editor),
+                dedup,
+                controls,
+                fairness.editing(editor));
     }
 }

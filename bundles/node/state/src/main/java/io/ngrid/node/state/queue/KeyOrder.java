@@ -36,8 +36,7 @@ public final class KeyOrder {
         if (queue.hasConcurrentKeys()) {
             return Fairness.of(queue).rotation().get(blocked.orderingKey()).ready();
         }
-        return Objects.requireNonNull(keys(queue).get(blocked.orderingKey()))
-                .active();
+        return Objects.requireNonNull(keys(queue).get(blocked.orderingKey())).active();
     }
 
     /** Adds an element at a sequence that the queue has already used. It is blocked if its ordering key is in use [Q27]. */
@@ -93,7 +92,8 @@ public final class KeyOrder {
     public static long follower(ReadOnlyQueue queue, long orderingKey, long now) {
         OrderingKeys.Key key = keys(queue).get(orderingKey);
         long next = key == null ? 0 : ConcurrentKeys.next(queue, orderingKey);
-        DeliveryRecord record = key == null || next <= (queue.hasConcurrentKeys() ? 0 : key.last()) ? null : queue.record(next);
+        DeliveryRecord record =
+                key == null || next <= (queue.hasConcurrentKeys() ? 0 : key.last()) ? null : queue.record(next);
         return record != null
                         && !record.isDamaged()
                         && (record.status() == DeliveryRecord.Status.READY || record.blockedOnlyFrom() <= now)
@@ -137,7 +137,9 @@ public final class KeyOrder {
                         : key.active() != sequence || !key.followers().isEmpty())) {
             return queue.withHeld(sequence, record.blocked());
         }
-        return record.status() == DeliveryRecord.Status.READY ? queue.ready(sequence, record) : queue.withHeld(sequence, record);
+        return record.status() == DeliveryRecord.Status.READY
+                ? queue.ready(sequence, record)
+                : queue.withHeld(sequence, record);
     }
 
     /** Activates the next element of each ordering key that has lost its active element [Q27], or that has a free slot [Q59]. */
@@ -174,7 +176,8 @@ public final class KeyOrder {
         DeliveryRecord.Status status = stopsQueue ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
         return waits
                 ? queue.with(queue.deliveries().with(sequence, record.waiting(status, due)))
-                : QueueTimes.withDueTime(queue, sequence, record, now, level).ready(sequence, record.ready(record.attempts()));
+                : QueueTimes.withDueTime(queue, sequence, record, now, level)
+                        .ready(sequence, record.ready(record.attempts()));
     }
 
     private static OrderingKeys.@Nullable Key keyOf(ReadOnlyQueue queue, DeliveryRecord record) {

@@ -104,7 +104,8 @@ public final class QueueTimes {
     /** Omits the ready elements that must not be delivered: expired ones, and those that follow a damaged one in a strict queue. */
     public static List<Long> deliverable(ReadOnlyQueue queue, List<Long> sequences, long time) {
         long end = queue.isStrict() ? queue.damagedFrom(0) : Long.MAX_VALUE;
-        return unexpired(queue, 
+        return unexpired(
+                queue,
                 end == Long.MAX_VALUE
                         ? sequences
                         : sequences.stream().filter(sequence -> sequence < end).toList(),
@@ -116,8 +117,9 @@ public final class QueueTimes {
         return firstExpired(queue, time) == Long.MAX_VALUE
                 ? sequences
                 : sequences.stream()
-                        .filter(sequence ->
-                                Objects.requireNonNullElse(options(queue).expiries().get(sequence), Long.MAX_VALUE) > time)
+                        .filter(sequence -> Objects.requireNonNullElse(
+                                        options(queue).expiries().get(sequence), Long.MAX_VALUE)
+                                > time)
                         .toList();
     }
 
@@ -127,7 +129,8 @@ public final class QueueTimes {
             return true;
         }
         long next = queue.ttlNanos() == 0 ? Long.MAX_VALUE : nextToExpire(queue);
-        return (next != Long.MAX_VALUE && expiry(queue, next) <= time) || firstExpiredPublication(queue, time) != Long.MAX_VALUE;
+        return (next != Long.MAX_VALUE && expiry(queue, next) <= time)
+                || firstExpiredPublication(queue, time) != Long.MAX_VALUE;
     }
 
     /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
@@ -135,7 +138,9 @@ public final class QueueTimes {
         if (queue.isAdapting()) {
             return 0; // overdue, so that ticks finish what one entry could not [Q50] [Q60]
         }
-        long end = Math.min(DeliveryState.of(queue).earliestDeadline(), options(queue).expiries().aggregate());
+        long end = Math.min(
+                DeliveryState.of(queue).earliestDeadline(),
+                options(queue).expiries().aggregate());
         end = Math.min(end, KeyDeliveries.grantsDeadline(queue));
         if (queue.settings().deliveries().elementTtl() == null) {
             return end;
@@ -160,7 +165,8 @@ public final class QueueTimes {
      * record. The state hash includes such ends, so they must not depend on the representation.
      */
     public static long expiryRunEnd(ReadOnlyQueue queue, long first) {
-        long end = Math.min(queue.runEnd(first), DeliveryState.of(queue).offerTimes().nextStamp(first));
+        long end = Math.min(
+                queue.runEnd(first), DeliveryState.of(queue).offerTimes().nextStamp(first));
         Node<DeliveryRecord> next = DeliveryState.of(queue).records().ceiling(first + 1);
         return next == null ? end : Math.min(end, next.key);
     }
@@ -177,7 +183,8 @@ public final class QueueTimes {
     }
 
     /** Records when the delay of an element ended, if it is {@linkplain DeliveryRecord#isScheduled scheduled} and stops waiting now [Q20]. */
-    public static QueueState withDueTime(QueueState queue, long sequence, @Nullable DeliveryRecord record, long now, int level) {
+    public static QueueState withDueTime(
+            QueueState queue, long sequence, @Nullable DeliveryRecord record, long now, int level) {
         return record != null && record.isScheduled() && level >= ReplayLevels.DIAGNOSIS
                 ? queue.with(queue.deliveries().withDueTime(sequence, Math.min(now, record.deadline())))
                 : queue;
@@ -195,14 +202,16 @@ public final class QueueTimes {
 
     private static QueueState withStamp(QueueState queue, long now) {
         long lowest = Math.min(queue.lowestSequence(), queue.tail());
-OfferTimes times = queue.deliveries().offerTimes().with(queue.tail(), now, lowest, queue.ttlNanos());
-return queue.with(queue.deliveries().with(times));
+        OfferTimes times = queue.deliveries().offerTimes().with(queue.tail(), now, lowest, queue.ttlNanos());
+        return queue.with(queue.deliveries().with(times));
     }
 
     /** Drops the offer times of an empty queue, except the last, which may also cover the next elements. */
     public static QueueState withoutUnusedStamps(QueueState queue) {
         OfferTimes times = queue.deliveries().offerTimes();
-        return times.times().length > 1 && queue.totalSize() == 0 ? queue.with(queue.deliveries().with(times.last())) : queue;
+        return times.times().length > 1 && queue.totalSize() == 0
+                ? queue.with(queue.deliveries().with(times.last()))
+                : queue;
     }
 
     /** After a change of settings, gives a timestamp to elements that have none and restarts the expiry scan. */

@@ -35,13 +35,16 @@ public sealed interface ReadOnlyQueue permits QueueState {
     long tail();
 
     /** The name of its dead-letter queue; null if it has none or is one. */
-    @Nullable String deadLetters();
+    @Nullable
+    String deadLetters();
 
     /** The name of the source queue if this is a dead-letter queue, otherwise null. */
-    @Nullable String origin();
+    @Nullable
+    String origin();
 
     /** Who created this durable subscription [Q44]; null if that is unknown, and for any other queue. */
-    @Nullable Provenance provenance();
+    @Nullable
+    Provenance provenance();
 
     /** Whether an operator has stopped polls and receives [Q24]. */
     boolean isPaused();
@@ -152,7 +155,8 @@ public sealed interface ReadOnlyQueue permits QueueState {
 
     /** Whether its expired elements become dead letters [Q48]. */
     default boolean keepsExpired() {
-        return deadLetters() != null && Boolean.TRUE.equals(settings().deliveries().deadLetterExpired());
+        return deadLetters() != null
+                && Boolean.TRUE.equals(settings().deliveries().deadLetterExpired());
     }
 
     /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
@@ -182,7 +186,9 @@ public sealed interface ReadOnlyQueue permits QueueState {
 
     /** The number of dead letters that this dead-letter queue has to drop; 0 for any other queue. */
     default long excessDeadLetters() {
-        Long max = origin() == null ? null : Settings.DEAD_LETTERS_MAX.get(settings().deliveries());
+        Long max = origin() == null
+                ? null
+                : Settings.DEAD_LETTERS_MAX.get(settings().deliveries());
         return max == null ? 0 : Math.max(0, totalSize() - held().inFlight() - max);
     }
 
@@ -207,7 +213,8 @@ public sealed interface ReadOnlyQueue permits QueueState {
     // ---- records and held elements
 
     /** The record of an element. Null if it needs none [Q1], or is not in the queue. */
-    @Nullable DeliveryRecord record(long sequence);
+    @Nullable
+    DeliveryRecord record(long sequence);
 
     /** The elements from a sequence on that have a stored record, lowest first. They include all held elements and all dead letters. */
     Iterator<RecordedElement> recordsFrom(long sequence);

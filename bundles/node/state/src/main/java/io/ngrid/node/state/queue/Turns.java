@@ -69,7 +69,8 @@ public final class Turns {
         List<SequenceSet> keyed = Fairness.of(queue).rotation().keyed();
         int priority = sharedCount(queue) > 0 ? OfferOptions.MAX_PRIORITY : -1;
         while (priority >= 0
-                && QueueState.of(queue).readyCount(priority) == keyed.get(priority).count()) {
+                && QueueState.of(queue).readyCount(priority)
+                        == keyed.get(priority).count()) {
             priority--;
         }
         return priority;

@@ -10,8 +10,13 @@ public final class QueueInternals {
     public static final int MAX_OFFER_TIMES = OfferTimes.MAX_STAMPS;
 
     /** The types that hold parts of a queue's state and are not public. */
-    public static final List<Class<?>> TYPES =
-            List.of(DeliveryState.class, Controls.class, ExpiryScan.class, DedupKeys.class, DedupKeys.Entry.class, OrderingKeys.class);
+    public static final List<Class<?>> TYPES = List.of(
+            DeliveryState.class,
+            Controls.class,
+            ExpiryScan.class,
+            DedupKeys.class,
+            DedupKeys.Entry.class,
+            OrderingKeys.class);
 
     private QueueInternals() {}
 
@@ -44,6 +49,7 @@ public final class QueueInternals {
     }
 
     private static OrderingKeys.Key key(ReadOnlyQueue queue, long orderingKey) {
-        return Objects.requireNonNull(DeliveryState.of(queue).ordering().indexed().get(orderingKey));
+        return Objects.requireNonNull(
+                DeliveryState.of(queue).ordering().indexed().get(orderingKey));
     }
 }

@@ -63,11 +63,12 @@ class QueueMemoryTest {
                                         .withReasonNumber(1 + 10L * item + random.nextInt(9)))),
         DUE(
                 8,
-                (queue, item, random) -> QueueTimes.withDueTime(queue.append(1), 
-                                1L + item,
-                                DeliveryRecord.delayed(Deadlines.roundUp(random.nextLong(HOUR))),
-                                HOUR,
-                                FeatureLevel.LATEST)),
+                (queue, item, random) -> QueueTimes.withDueTime(
+                        queue.append(1),
+                        1L + item,
+                        DeliveryRecord.delayed(Deadlines.roundUp(random.nextLong(HOUR))),
+                        HOUR,
+                        FeatureLevel.LATEST)),
         IN_FLIGHT(8, (queue, item, random) -> queue.append(1).taken(1L + item, lease(item))),
         FEW_ORDERING_KEYS(18, (queue, item, random) -> ordered(queue, random.nextInt(100))),
         DISTINCT_ORDERING_KEYS(28, (queue, item, random) -> ordered(queue, item)),
@@ -76,7 +77,8 @@ class QueueMemoryTest {
         SIZES(7, (queue, item, random) -> queue.append(1).withSize(1L + item, random.nextInt(65_536))),
         SCATTERED_READY_RUNS(6, (queue, item, random) -> queue.append(1).skip(1 + random.nextInt(9))),
         DEDUPLICATION_KEYS(
-                40, (queue, item, random) -> Deduplication.withKey(queue, new UUID(random.nextLong(), item), item, item));
+                40,
+                (queue, item, random) -> Deduplication.withKey(queue, new UUID(random.nextLong(), item), item, item));
 
         final int maxBytes;
 
@@ -117,7 +119,8 @@ class QueueMemoryTest {
         long hash = Envelope.of(
                         Envelope.wrap(new byte[1], new UUID(key * 0x9E37_79B9_7F4A_7C15L, key).toString(), Map.of()))
                 .orderingHash();
-        return KeyOrder.insert(queue.skip(1), queue.tail(), DeliveryRecord.offered(0, 0).withOrderingKey(hash));
+        return KeyOrder.insert(
+                queue.skip(1), queue.tail(), DeliveryRecord.offered(0, 0).withOrderingKey(hash));
     }
 
     @ParameterizedTest
@@ -136,7 +139,8 @@ class QueueMemoryTest {
         Random random = new Random(2);
         for (long next = loaded.elementFrom(0); next != Long.MAX_VALUE; next = loaded.elementFrom(next + 1)) {
             if (random.nextInt(5) > 0) {
-                loaded = StoredReasons.release(KeyOrder.unblock(loaded.without(next), 0, FeatureLevel.LATEST), (first, last) -> {});
+                loaded = StoredReasons.release(
+                        KeyOrder.unblock(loaded.without(next), 0, FeatureLevel.LATEST), (first, last) -> {});
             }
         }
         assertHonest(loaded);
