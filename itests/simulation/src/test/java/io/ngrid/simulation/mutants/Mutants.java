@@ -94,7 +94,7 @@ public final class Mutants {
             Map.entry("293", 11_000_010L),
             Map.entry("294", 11_000_009L),
             Map.entry("295", 11_000_009L),
-            Map.entry("296", 11_000_002L),
+            Map.entry("296", 11_000_009L),
             Map.entry("80", 1_001L),
             Map.entry("81", 1_006L),
             Map.entry("82", 1_017L),
