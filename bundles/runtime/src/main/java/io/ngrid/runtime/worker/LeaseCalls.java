@@ -80,14 +80,20 @@ record LeaseCalls(String queue, Duration lease, SharedCore core) {
         }
     }
 
-    /** @param error null if the call has succeeded */
+    /**
+     * This is no pattern switch, which would be linked on first use, possibly under a full heap.
+     *
+     * @param error null if the call has succeeded
+     */
     static Outcome outcomeOf(@Nullable Throwable error) {
-        return switch (error instanceof CompletionException ? error.getCause() : error) {
-            case null -> Outcome.DONE;
-            case StaleDeliveryException _ -> Outcome.STALE;
-            case NotExecutedException _ -> Outcome.NOT_EXECUTED;
-            case OutcomeUnknownException _ -> Outcome.UNKNOWN;
-            default -> Outcome.FAILED;
-        };
+        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+        if (error == null) {
+            return Outcome.DONE;
+        } else if (cause instanceof StaleDeliveryException) {
+            return Outcome.STALE;
+        } else if (cause instanceof NotExecutedException) {
+            return Outcome.NOT_EXECUTED;
+        }
+        return cause instanceof OutcomeUnknownException ? Outcome.UNKNOWN : Outcome.FAILED;
     }
 }

@@ -10,7 +10,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.selector.MessageContent;
 import io.ngrid.spi.selector.Publication;
 import java.util.ArrayList;
@@ -46,25 +46,36 @@ final class Exclusions {
     /** See {@link PublicationSelectors#apply}. */
     Action addTo(Action action) {
         room = Action.MAX_BYTES - action.bytes();
-        Action result;
-        if (action instanceof CompositeAction.Atomically step) {
-            room -= (long) Payloads.PART_OVERHEAD
-                    * (step.conditions().size() + step.steps().size());
-            result = new CompositeAction.Atomically(
-                    step.conditions(), step.steps().stream().map(this::part).toList());
-        } else if (action instanceof CompositeAction.OfferEach each) {
-            result = batch(each.offers());
-        } else if (action instanceof QueueAction.Offer offer && offer.bodies().size() > 1) {
-            result = offer.bodies().size() > DeliveryAction.MAX_STEPS
+        Action result = action instanceof CompositeAction composite ? composite(composite) : single(action);
+        return added ? result : action;
+    }
+
+    private Action composite(CompositeAction action) {
+        return switch (action) {
+            case CompositeAction.Atomically step -> {
+                room -= (long) Payloads.PART_OVERHEAD
+                        * (step.conditions().size() + step.steps().size());
+                yield new CompositeAction.Atomically(
+                        step.conditions(), step.steps().stream().map(this::part).toList());
+            }
+            case CompositeAction.OfferEach each -> batch(each.offers());
+            case CompositeAction.Idempotent _,
+                    CompositeAction.RecordMark _,
+                    CompositeAction.CheckCodec _,
+                    CompositeAction.Fence _ -> action;
+        };
+    }
+
+    private Action single(Action action) {
+        if (action instanceof QueueAction.Offer offer && offer.bodies().size() > 1) {
+            return offer.bodies().size() > DeliveryAction.MAX_STEPS
                             || selective(offer.queue()).isEmpty()
                     ? action
                     : batch(offer.bodies().stream()
                             .map(body -> new QueueAction.OfferWith(offer.queue(), body, null, 0))
                             .toList());
-        } else {
-            result = part(action);
         }
-        return added ? result : action;
+        return part(action);
     }
 
     private Action batch(List<QueueAction.OfferWith> offers) {
@@ -75,13 +86,14 @@ final class Exclusions {
     }
 
     private Action part(Action action) {
-        if (action instanceof QueueAction.Offer offer) {
-            return plain(offer, offer.queue(), offer.bodies(), 0);
+        if (!(action instanceof QueueAction.Adding adding)) {
+            return action;
         }
-        if (action instanceof QueueAction.OfferDelayed offer) {
-            return plain(offer, offer.queue(), offer.bodies(), offer.delayNanos());
-        }
-        return action instanceof QueueAction.OfferWith offer ? withUnmatched(offer) : action;
+        return switch (adding) {
+            case QueueAction.Offer offer -> plain(offer, offer.queue(), offer.bodies(), 0);
+            case QueueAction.OfferDelayed offer -> plain(offer, offer.queue(), offer.bodies(), offer.delayNanos());
+            case QueueAction.OfferWith offer -> withUnmatched(offer);
+        };
     }
 
     private Action plain(Action offer, String queue, List<byte[]> bodies, long delayNanos) {
@@ -133,7 +145,7 @@ final class Exclusions {
 
     private Map<UUID, QueueSettings> find(String topic) {
         Map<UUID, QueueSettings> found = new LinkedHashMap<>();
-        for (QueueState subscription : state.subscriptionsWithSelectors(topic)) {
+        for (ReadOnlyQueue subscription : state.subscriptionsWithSelectors(topic)) {
             HeaderFilter filter = subscription.settings().deliveries().filter();
             if (filter != null) {
                 filter.selectorDigest().ifPresent(digest -> found.putIfAbsent(digest, subscription.settings()));

@@ -5,7 +5,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.BatchGrowth;
 import io.ngrid.node.state.queue.DeliveryLimits;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.Growth;
 import io.ngrid.runtime.LimitedPrefetch;
 import io.ngrid.runtime.QueueTraits;
@@ -17,7 +17,7 @@ public final class DeliveryPredictions {
     private DeliveryPredictions() {}
 
     public static QueueTraits traits(@Nullable GridState replica, DeliveryRef id, int attempt) {
-        QueueState queue = replica == null ? null : replica.queue(id.queue());
+        ReadOnlyQueue queue = replica == null ? null : replica.queue(id.queue());
         if (replica == null || queue == null) {
             return QueueTraits.UNKNOWN;
         }
@@ -32,7 +32,7 @@ public final class DeliveryPredictions {
                 ExpectedElements.ignoresAcks(replica, id.queue()));
     }
 
-    private static LimitedPrefetch.Limit limit(GridState replica, QueueState queue, String name) {
+    private static LimitedPrefetch.Limit limit(GridState replica, ReadOnlyQueue queue, String name) {
         if (!DeliveryLimits.applyTo(queue)) {
             return LimitedPrefetch.Limit.NONE;
         } else if (queue.isFair()) {
@@ -44,7 +44,7 @@ public final class DeliveryPredictions {
         return ExpectedElements.limitsInFlight(replica, name) ? LimitedPrefetch.Limit.BOTH : LimitedPrefetch.Limit.RATE;
     }
 
-    private static boolean hasBacklog(GridState replica, QueueState queue, DeliveryRef id, int attempt) {
+    private static boolean hasBacklog(GridState replica, ReadOnlyQueue queue, DeliveryRef id, int attempt) {
         if (ExpectedElements.needsAck(replica, id.queue(), id.receipt())) {
             return ExpectedElements.followsAck(replica, id);
         }
@@ -66,7 +66,7 @@ public final class DeliveryPredictions {
      */
     public static Growth growth(
             @Nullable GridState replica, DeliveryRef latest, List<DeliveryId> batch, int keyBacklog, long waitNanos) {
-        QueueState queue = replica == null ? null : replica.queue(latest.queue());
+        ReadOnlyQueue queue = replica == null ? null : replica.queue(latest.queue());
         if (replica == null
                 || queue == null
                 || queue.created() != latest.created()

@@ -9,7 +9,9 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
@@ -20,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Executes an operator's actions on elements [Q23], and pauses queues [Q24]. */
-final class ElementExecution implements ElementAction.Handler {
+final class ElementExecution {
     private static final Result DONE = new Result.Done();
 
     private final Execution execution;
@@ -31,8 +33,23 @@ final class ElementExecution implements ElementAction.Handler {
         this.queues = queues;
     }
 
-    @Override
-    public Result execute(ElementAction.Delete action) {
+    Result run(ElementAction action) {
+        return switch (action) {
+            case ElementAction.Delete delete -> execute(delete);
+            case ElementAction.Cancel cancel -> execute(cancel);
+            case ElementAction.Retry retry -> execute(retry);
+            case ElementAction.DeliverNow deliver -> execute(deliver);
+            case ElementAction.Move move -> execute(move);
+            case ElementAction.Pause pause -> execute(pause);
+            case ElementAction.Bulk bulk -> execute(bulk);
+            // These amend a stored result, and get here only if their session has none.
+            case ElementAction.ReturnDamaged _, ElementAction.ReturnPolled _ ->
+                Execution.invalid("there is no result from which to return elements");
+            case ElementAction.ReturnRest _ -> new Result.Flag(false);
+        };
+    }
+
+    private Result execute(ElementAction.Delete action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -44,8 +61,7 @@ final class ElementExecution implements ElementAction.Handler {
         return new Result.Flag(holder != null);
     }
 
-    @Override
-    public Result execute(ElementAction.Cancel action) {
+    private Result execute(ElementAction.Cancel action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -60,8 +76,7 @@ final class ElementExecution implements ElementAction.Handler {
         return new Result.Flag(waiting);
     }
 
-    @Override
-    public Result execute(ElementAction.Retry action) {
+    private Result execute(ElementAction.Retry action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -92,8 +107,7 @@ final class ElementExecution implements ElementAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(ElementAction.DeliverNow action) {
+    private Result execute(ElementAction.DeliverNow action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -118,17 +132,16 @@ final class ElementExecution implements ElementAction.Handler {
         if (record == null || (record.status() != Status.DELAYED && record.status() != Status.RETURNED)) {
             return wrongState(queue, sequence, "is not delayed");
         }
-        if (execution.expiry().isTtlExpired(queue.expiry(sequence, record), execution.now())) {
+        if (execution.expiry().isTtlExpired(QueueTimes.expiry(queue, sequence, record), execution.now())) {
             return wrongState(queue, sequence, "has exceeded element.ttl; move it to keep it");
         }
         DeliveryRecord ready =
                 record.ready(record.attempts()).dueAt(Math.min(record.options().due(), execution.now()));
-        execution.store(queue, execution.due(released, sequence, record).requeued(sequence, ready));
+        execution.store(queue, KeyOrder.requeued(execution.due(released, sequence, record), sequence, ready));
         return DONE;
     }
 
-    @Override
-    public Result execute(ElementAction.Move action) {
+    private Result execute(ElementAction.Move action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -180,8 +193,7 @@ final class ElementExecution implements ElementAction.Handler {
         return Math.clamp(record.deadline() - execution.now(), 0, DeliveryAction.MAX_DELAY_NANOS);
     }
 
-    @Override
-    public Result execute(ElementAction.Pause action) {
+    private Result execute(ElementAction.Pause action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -197,8 +209,7 @@ final class ElementExecution implements ElementAction.Handler {
         return DONE;
     }
 
-    @Override
-    public Result execute(ElementAction.Bulk action) {
+    private Result execute(ElementAction.Bulk action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null || queue.created() != action.created()) {
             return Execution.rejected(
@@ -222,7 +233,7 @@ final class ElementExecution implements ElementAction.Handler {
         Execution.Savepoint savepoint = execution.savepoint();
         long changed = 0;
         for (int position : confirmed) {
-            Result result = single(action, position).execute(execution);
+            Result result = run(single(action, position));
             if (result instanceof Result.Failed) {
                 execution.rollBack(savepoint);
                 return result;

@@ -16,6 +16,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.command.Slice;
@@ -26,7 +27,11 @@ import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.ElementOptions;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.node.state.session.EndedSession;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.node.state.session.SessionState;
@@ -48,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * The caller builds one new state from it, so that an operation's effect and its stored result are committed
  * atomically.
  */
-final class Execution implements Action.Executor {
+final class Execution {
     private static final Result OFFERED = new Result.Flag(true);
 
     /**
@@ -68,7 +73,7 @@ final class Execution implements Action.Executor {
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
     private final ChangedNames names = new ChangedNames();
-    private Map<String, QueueState> queues;
+    private Map<String, ReadOnlyQueue> queues;
     private Map<String, MapState> maps;
     private long mapsMemory;
     private Subscriptions subscriptions;
@@ -154,7 +159,7 @@ final class Execution implements Action.Executor {
         used |= latest.voters().size() > 1 || before != null && !before.voters().equals(latest.voters());
         used |= latest.level() >= FeatureLevel.CONFIRMED_CLUSTERS && latest.equals(before); // [M2]
         if (level < ReplayLevels.DELIVERIES && latest.level() >= ReplayLevels.DELIVERIES) {
-            queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
+            allQueues().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
             maps = maps.mapValues(map -> map.withoutHistory(index));
         }
         if (level < ReplayLevels.DECLARATIONS && latest.level() >= ReplayLevels.DECLARATIONS) { // [Q57]
@@ -189,16 +194,41 @@ final class Execution implements Action.Executor {
                 subscriptions);
     }
 
-    // ---- used by the handlers
+    /** Executes an action. The most frequent families come first, because a switch tests its cases in order. */
+    Result run(Action action) {
+        return switch (action) {
+            case DeliveryAction delivery -> deliveries.run(delivery);
+            case QueueAction queue -> queueExecution.run(queue);
+            case CompositeAction composite -> composites().run(composite);
+            case MapAction map -> mapExecution.run(map);
+            case LockAction lock -> locks().run(lock);
+            case ElementAction element -> new ElementExecution(this, queueExecution).run(element);
+            case CatalogAction catalog -> catalogExecution.run(catalog);
+            case DeclarationAction declaration -> declarations().run(declaration);
+            case RestoreAction.AddElements restore -> queueExecution.execute(restore);
+            case RestoreAction.AddKeys restore -> queueExecution.execute(restore);
+            case RestoreAction.PutEntries restore -> mapExecution.execute(restore);
+            case RestoreAction.MergeProducers restore -> composites().execute(restore);
+            case RestoreAction.RaiseNumbers restore -> catalogExecution.execute(restore);
+        };
+    }
+
+    private DeclarationExecution declarations() {
+        return new DeclarationExecution(
+                this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
+    }
+
+    // ---- used by the families of actions
 
     @Nullable
     QueueState queue(String name) {
-        return queues.get(name).getOrNull();
+        ReadOnlyQueue queue = queues.get(name).getOrNull();
+        return queue == null ? null : QueueState.of(queue);
     }
 
     /** The queues at the time of this call. */
     Iterable<QueueState> allQueues() {
-        return queues.values();
+        return queues.values().map(QueueState::of);
     }
 
     @Nullable
@@ -214,49 +244,19 @@ final class Execution implements Action.Executor {
         return letters;
     }
 
-    @Override
-    public CatalogAction.Handler catalog() {
-        return catalogExecution;
-    }
-
-    @Override
-    public DeclarationAction.Handler declarations() {
-        return new DeclarationExecution(
-                this, catalogExecution, index, configuration == null ? List.of() : configuration.allVoters());
-    }
-
-    @Override
-    public QueueAction.Handler queues() {
-        return queueExecution;
-    }
-
-    @Override
-    public DeliveryExecution deliveries() {
+    DeliveryExecution deliveries() {
         return deliveries;
     }
 
-    @Override
-    public ElementAction.Handler elements() {
-        return new ElementExecution(this, queueExecution);
-    }
-
-    @Override
-    public LockAction.Handler locks() {
+    LockExecution locks() {
         return new LockExecution(this, now);
     }
 
-    @Override
-    public MapAction.Handler maps() {
-        return mapExecution;
-    }
-
-    @Override
-    public OwnerExecution owners() {
+    OwnerExecution owners() {
         return new OwnerExecution(this, mapExecution);
     }
 
-    @Override
-    public CompositeAction.Handler composites() {
+    private CompositeExecution composites() {
         return new CompositeExecution(this, level, index, now);
     }
 
@@ -306,12 +306,12 @@ final class Execution implements Action.Executor {
 
     /** The subscriptions of a topic, by its qualified name, in alphabetical order. */
     List<QueueState> subscriptions(String topic) {
-        return Subscriptions.lookUp(subscriptions.names(topic), queues);
+        return Subscriptions.lookUp(subscriptions.names(topic), this::queue);
     }
 
     /** Those that a publication enters, in the same order. */
     List<QueueState> subscriptions(String topic, java.util.Map<String, String> headers, java.util.Set<UUID> unmatched) {
-        return Subscriptions.lookUp(subscriptions.matching(topic, headers, unmatched), queues);
+        return Subscriptions.lookUp(subscriptions.matching(topic, headers, unmatched), this::queue);
     }
 
     /** Adds to the bytes that the current action copies to subscriptions, and returns the sum [Q36]. */
@@ -322,13 +322,13 @@ final class Execution implements Action.Executor {
 
     /** Lets a redriven dead letter precede the undelivered elements that have a record's ordering key [Q27]. */
     QueueState redrivenFirst(QueueState queue, DeliveryRecord record) {
-        return level < ReplayLevels.BLOCKED_ELEMENTS ? queue : queue.yieldToRedriven(record.orderingKey());
+        return level < ReplayLevels.BLOCKED_ELEMENTS ? queue : KeyOrder.yieldToRedriven(queue, record.orderingKey());
     }
 
     /** Returns a dead letter to its source queue [Q14]. */
     QueueState redriven(QueueState queue, long sequence, @Nullable DeliveryRecord letter, int size) {
         DeliveryRecord record = DeliveryRecord.redriven(letter);
-        return redrivenFirst(queue.insert(sequence, record), record).withSize(sequence, size);
+        return redrivenFirst(KeyOrder.insert(queue, sequence, record), record).withSize(sequence, size);
     }
 
     /** Adds a deadline transition to the hash. */
@@ -338,11 +338,11 @@ final class Execution implements Action.Executor {
 
     /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState changed) {
-        QueueState after = changed.unblock(now, level);
-        after = level < ReplayLevels.COMPACT_STATE ? after : after.withoutUnusedStamps();
-        if (after.hasReleasedReasons()) {
-            long key = after.reasonsKey();
-            after = after.releaseReasons((first, last) -> bodies.add(new BodyChange.Release(key, first, last)));
+        QueueState after = KeyOrder.unblock(changed, now, level);
+        after = level < ReplayLevels.COMPACT_STATE ? after : QueueTimes.withoutUnusedStamps(after);
+        if (StoredReasons.hasReleased(after)) {
+            long key = StoredReasons.key(after);
+            after = StoredReasons.release(after, (first, last) -> bodies.add(new BodyChange.Release(key, first, last)));
         }
         if (level >= ReplayLevels.DELIVERIES) {
             expiry = expiry.changed(before, after);
@@ -420,30 +420,30 @@ final class Execution implements Action.Executor {
         if (level < ReplayLevels.COMPACT_STATE || text.isEmpty()) {
             return record;
         }
-        long number = Math.max(queue.nextReason(), letters.nextReason());
-        put(new BodyChange.Put(queue.reasonsKey(), number, Slice.of(text.toBody())));
+        long number = Math.max(StoredReasons.nextNumber(queue), StoredReasons.nextNumber(letters));
+        put(new BodyChange.Put(StoredReasons.key(queue), number, Slice.of(text.toBody())));
         return record.withReasonNumber(number);
     }
 
     /** Records the due time of an element that stops waiting [Q20]. */
     QueueState due(QueueState queue, long sequence, @Nullable DeliveryRecord before) {
-        return queue.withDueTime(sequence, before, now, level);
+        return QueueTimes.withDueTime(queue, sequence, before, now, level);
     }
 
     /** Describes what a blocked element waits for. Stored results contain the text, so it depends on the level. */
     String blocker(QueueState queue, DeliveryRecord blocked) {
-        if (queue.hasConcurrentKeys() && queue.blocker(blocked) == 0) {
+        if (queue.hasConcurrentKeys() && KeyOrder.blocker(queue, blocked) == 0) {
             return "a free slot, because its ordering key has reached key.in.flight.max";
         }
         return level < ReplayLevels.DIAGNOSIS
                 ? "an earlier element with its ordering key"
-                : "element " + queue.blocker(blocked)
+                : "element " + KeyOrder.blocker(queue, blocked)
                         + ", which has the same ordering key; deliver, move or delete that one first";
     }
 
     /** A point to which the execution can be rolled back, as long as no settings have changed. */
     record Savepoint(
-            Map<String, QueueState> queues,
+            Map<String, ReadOnlyQueue> queues,
             Map<String, MapState> maps,
             long mapsMemory,
             ExpiryIndex expiry,
@@ -476,24 +476,18 @@ final class Execution implements Action.Executor {
     }
 
     Outcome run(Command command) {
-        if (command instanceof Command.Execute execute) {
-            return execute(execute);
-        }
-        if (command instanceof Command.Batch batch) {
-            return execute(batch);
-        }
-        if (command instanceof Command.OpenSession open) {
-            return open(open);
-        }
-        if (command instanceof Command.MarkDamaged mark) {
-            return new Outcome.Executed(new DamageExecution(this).mark(mark));
-        }
-        if (command instanceof Command.DropElements drop) {
-            QueueState queue = queue(drop.queue());
-            return new Outcome.Executed(
-                    queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
-        }
-        return close(((Command.CloseSession) command).session());
+        return switch (command) {
+            case Command.Batch batch -> execute(batch);
+            case Command.Execute execute -> execute(execute);
+            case Command.OpenSession open -> open(open);
+            case Command.CloseSession close -> close(close.session());
+            case Command.MarkDamaged mark -> new Outcome.Executed(new DamageExecution(this).mark(mark));
+            case Command.DropElements drop -> {
+                QueueState queue = queue(drop.queue());
+                yield new Outcome.Executed(
+                        queue != null && queue.isTemporary() ? queueExecution.shrink(queue) : new Result.Done());
+            }
+        };
     }
 
     private Outcome execute(Command.Execute command) {
@@ -505,10 +499,8 @@ final class Execution implements Action.Executor {
         session = session.settle(command.floor(), command.closed(), command.readEmpty(), this::discard);
         Outcome outcome = deduplicate(session, command.sequence(), command.action());
         if (outcome == null) {
-            SessionState returned = command.action() instanceof ElementAction.ReturnRest rest
-                    ? PolledElements.returnRest(this, session, rest)
-                    : null;
-            Result result = returned == null ? command.action().execute(this) : new Result.Flag(true);
+            SessionState returned = withRestReturned(session, command.action());
+            Result result = returned == null ? run(command.action()) : new Result.Flag(true);
             session = returned == null ? session : returned;
             session = session.executed(command.sequence(), 1, result); // [S1] [S3] stored atomically with the effect
             outcome = new Outcome.Executed(result);
@@ -529,6 +521,11 @@ final class Execution implements Action.Executor {
         }
         sessions = sessions.put(command.session(), session);
         return outcome;
+    }
+
+    /** Returns null unless the action returns elements of one of the session's results. */
+    private @Nullable SessionState withRestReturned(SessionState session, Action action) {
+        return action instanceof ElementAction.ReturnRest rest ? PolledElements.returnRest(this, session, rest) : null;
     }
 
     private Outcome execute(Command.Batch batch) {
@@ -560,7 +557,7 @@ final class Execution implements Action.Executor {
                 fanOut = 0;
                 Outcome outcome = isNew ? null : deduplicate(session, sequence, action);
                 if (outcome == null) {
-                    Result result = action.execute(this);
+                    Result result = run(action);
                     if (!isNew) {
                         session = session.executed(sequence, 1, result);
                     }

@@ -5,7 +5,8 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.FailureText;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.state.queue.DeliveryRecord;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,19 +31,23 @@ public final class PendingReasons {
 
     /** Returns null if the answer that a state gave to a query is complete. */
     public static @Nullable PendingReasons of(GridState state, Query query, Answer answer) {
-        List<Long> sequences;
-        if (answer instanceof Answer.Listing listing) {
-            sequences = listing.sequences();
-        } else if (answer instanceof Answer.DeadLetters listed) {
-            sequences =
-                    listed.letters().stream().map(Answer.DeadLetter::sequence).toList();
-        } else if (query instanceof Query.StackTrace trace && answer instanceof Answer.Value) {
-            sequences = List.of(trace.sequence());
-        } else {
+        List<Long> sequences = switch (answer) {
+            case Answer.Value _ -> query instanceof Query.StackTrace trace ? List.of(trace.sequence()) : List.of();
+            case Answer.Listing listing -> listing.sequences();
+            case Answer.DeadLetters listed ->
+                listed.letters().stream().map(Answer.DeadLetter::sequence).toList();
+            case Answer.Count _,
+                    Answer.Elements _,
+                    Answer.Queue _,
+                    Answer.Deliveries _,
+                    Answer.Page _,
+                    Answer.Failed _ -> List.of();
+        };
+        if (sequences.isEmpty()) {
             return null;
         }
-        QueueState queue = Objects.requireNonNull(state.queue(((Query.OnQueue) query).queue()));
-        QueueState letters = state.deadLettersOf(queue);
+        ReadOnlyQueue queue = Objects.requireNonNull(state.queue(((Query.OnQueue) query).queue()));
+        ReadOnlyQueue letters = state.deadLettersOf(queue);
         Map<Long, Long> numbers = new LinkedHashMap<>();
         for (long sequence : sequences) {
             DeliveryRecord record = (letters.contains(sequence) ? letters : queue).record(sequence);
@@ -50,7 +55,7 @@ public final class PendingReasons {
                 numbers.put(sequence, record.reasonNumber());
             }
         }
-        return numbers.isEmpty() ? null : new PendingReasons(answer, letters.reasonsKey(), numbers);
+        return numbers.isEmpty() ? null : new PendingReasons(answer, StoredReasons.key(letters), numbers);
     }
 
     /** The key of the reasons in the body store. */

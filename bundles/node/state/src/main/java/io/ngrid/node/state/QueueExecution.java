@@ -16,7 +16,9 @@ import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.KeyDeliveries;
+import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.node.state.queue.Turns;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
@@ -27,7 +29,7 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the actions that append, poll, move and clear elements. */
-final class QueueExecution implements QueueAction.Handler {
+final class QueueExecution {
     /** Upper bound on the elements that one poll returns. */
     static final int MAX_POLL = 10_000;
 
@@ -44,25 +46,32 @@ final class QueueExecution implements QueueAction.Handler {
         this.now = now;
     }
 
-    @Override
-    public Result execute(QueueAction.Offer action) {
+    Result run(QueueAction action) {
+        return switch (action) {
+            case QueueAction.Offer offer -> execute(offer);
+            case QueueAction.OfferWith offer -> execute(offer);
+            case QueueAction.Poll poll -> execute(poll);
+            case QueueAction.OfferDelayed offer -> execute(offer);
+            case QueueAction.Move move -> execute(move);
+            case QueueAction.Clear clear -> execute(clear);
+        };
+    }
+
+    private Result execute(QueueAction.Offer action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : offer(queue, action.bodies(), 0);
     }
 
-    @Override
-    public Result execute(QueueAction.OfferDelayed action) {
+    private Result execute(QueueAction.OfferDelayed action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : offer(queue, action);
     }
 
-    @Override
-    public Result execute(QueueAction.OfferWith action) {
+    Result execute(QueueAction.OfferWith action) {
         return keyed().offer(action);
     }
 
-    @Override
-    public Result execute(RestoreAction.AddKeys action) {
+    Result execute(RestoreAction.AddKeys action) {
         return keyed().restore(action);
     }
 
@@ -70,28 +79,24 @@ final class QueueExecution implements QueueAction.Handler {
         return new KeyedOffers(execution, this, level, now);
     }
 
-    @Override
-    public Result execute(QueueAction.Poll action) {
+    private Result execute(QueueAction.Poll action) {
         QueueState queue = action.max() < 1 // a rejected action has no effect
                 ? execution.queue(action.queue())
                 : execution.deliveries().withoutExpired(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : poll(queue, action.max());
     }
 
-    @Override
-    public Result execute(QueueAction.Clear action) {
+    private Result execute(QueueAction.Clear action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : clear(queue);
     }
 
-    @Override
-    public Result execute(RestoreAction.AddElements action) {
+    Result execute(RestoreAction.AddElements action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : restore(queue, action.elements());
     }
 
-    @Override
-    public Result execute(QueueAction.Move action) {
+    private Result execute(QueueAction.Move action) {
         QueueState from = execution.queue(action.from());
         QueueState to = execution.queue(action.to());
         return from == null || to == null
@@ -221,7 +226,8 @@ final class QueueExecution implements QueueAction.Handler {
                     SavedItems.toRecord(element, now), envelope, SavedItems.ownTtl(element, envelope));
             if (element.deadLetter() != null) {
                 after = after.skip(1);
-                letters = letters.insert(sequence, execution.storeReason(after, letters, record, element.stackTrace()));
+                letters = KeyOrder.insert(
+                        letters, sequence, execution.storeReason(after, letters, record, element.stackTrace()));
             } else {
                 record = execution.storeError(after, letters, record, element.lastError());
                 if (SavedItems.isDelayedPublication(element, queue.settings().deliveries(), level)) {
@@ -229,7 +235,7 @@ final class QueueExecution implements QueueAction.Handler {
                 }
                 after = stamped(
                         after, element, envelope.ttlNanos(), record.options().due() != 0);
-                after = record.isTrivial() ? after.append(1) : after.skip(1).insert(sequence, record);
+                after = record.isTrivial() ? after.append(1) : KeyOrder.insert(after.skip(1), sequence, record);
                 after = execution.redrivenFirst(after, record).withSize(sequence, element.body().length);
             }
         }
@@ -256,7 +262,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     private QueueState stamped(QueueState queue) {
-        return level < ReplayLevels.DELIVERIES ? queue : queue.stamped(now);
+        return level < ReplayLevels.DELIVERIES ? queue : QueueTimes.stamped(queue, now);
     }
 
     private QueueState stamped(QueueState queue, SavedElement next, long ownTtl, boolean fromDueTime) {
@@ -267,10 +273,10 @@ final class QueueExecution implements QueueAction.Handler {
         if (next.ttlNanos() == RestoreAction.NO_TTL || fromDueTime) {
             // Expiry proceeds in sequence order, so a recent offer time would postpone it for the older elements that
             // follow.
-            return queue.totalSize() > 0 ? queue : queue.backdated(now - ttl);
+            return queue.totalSize() > 0 ? queue : QueueTimes.backdated(queue, now - ttl);
         }
         long whole = ownTtl == 0 ? ttl : Math.min(ttl, ownTtl); // the saved time is what remains of the shorter one
-        return queue.backdated(now - Math.max(0, whole - next.ttlNanos()));
+        return QueueTimes.backdated(queue, now - Math.max(0, whole - next.ttlNanos()));
     }
 
     /** Makes room by dropping the oldest elements if the policy allows. Returns null if the new elements cannot fit. */
@@ -286,7 +292,7 @@ final class QueueExecution implements QueueAction.Handler {
         int kept = evicts ? 0 : level < ReplayLevels.BLOCKED_ELEMENTS ? held.all() : held.timed();
         if (queue.settings().fullPolicy() == FullPolicy.REJECT
                 || count > queue.settings().capacity() - kept
-                || !queue.cleared().hasRoom(count, bytes)) {
+                || !queue.hasRoomWhenEmpty(count, bytes)) {
             return null;
         }
         Execution.Savepoint savepoint = execution.savepoint();
@@ -335,7 +341,7 @@ final class QueueExecution implements QueueAction.Handler {
      */
     private @Nullable QueueState dropOldest(QueueState queue, long max, boolean evicts) {
         long ready = queue.readyFrom(0);
-        long blocked = level < ReplayLevels.BLOCKED_ELEMENTS ? Long.MAX_VALUE : queue.firstBlocked(now);
+        long blocked = level < ReplayLevels.BLOCKED_ELEMENTS ? Long.MAX_VALUE : KeyOrder.firstBlocked(queue, now);
         long single = Math.min(ready, blocked) == Long.MAX_VALUE && evicts ? queue.lowestSequence() : blocked;
         if (single < ready) {
             execution.release(queue, single, single);
@@ -356,7 +362,7 @@ final class QueueExecution implements QueueAction.Handler {
             return pollInTurns(queue, allowed);
         }
         List<Long> next = queue.isBlocked() || allowed == 0 ? List.of() : queue.inDeliveryOrder(0, allowed);
-        List<Long> taken = queue.deliverable(next, now);
+        List<Long> taken = QueueTimes.deliverable(queue, next, now);
         if (!taken.isEmpty()) {
             QueueState rest = queue.usesPriorities() || taken.size() < next.size()
                     ? removeEach(queue, taken)

@@ -19,7 +19,7 @@ import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryPredictions;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.Growth;
 import io.ngrid.runtime.QueueTraits;
 import io.ngrid.runtime.RetryDelays;
@@ -232,7 +232,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public boolean hasConcurrentKey() {
         GridState state = client.state();
-        QueueState queue = state == null ? null : state.queue(id.queue());
+        ReadOnlyQueue queue = state == null ? null : state.queue(id.queue());
         return queue != null && queue.hasConcurrentKeys();
     }
 

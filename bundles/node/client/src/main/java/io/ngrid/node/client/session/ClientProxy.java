@@ -168,19 +168,20 @@ public final class ClientProxy {
         } else {
             completer.track(call);
             batcher.onSubmitted(call, writes.queuedCount() + reads.queuedCount() == 0, now);
-            if (call instanceof PendingWrite write) {
-                write.waitsFirst = false;
-                writes.add(write);
-                if (renews && connection.canSend()) {
-                    completer.renewalDelay.onSubmitted(write);
+            switch (call) {
+                case PendingWrite write -> {
+                    write.waitsFirst = false;
+                    writes.add(write);
+                    if (renews && connection.canSend()) {
+                        completer.renewalDelay.onSubmitted(write);
+                    }
+                    // In an outage, the receive would time out although its wait has not ended.
+                    PendingWrite follower = isServed() ? ackFollowers.followerOf(write) : null;
+                    if (follower != null) {
+                        retry(follower, 0);
+                    }
                 }
-                // In an outage, the receive would time out although its wait has not ended.
-                PendingWrite follower = isServed() ? ackFollowers.followerOf(write) : null;
-                if (follower != null) {
-                    retry(follower, 0);
-                }
-            } else if (call instanceof PendingRead read) {
-                reads.add(read);
+                case PendingRead read -> reads.add(read);
             }
             flush();
         }
@@ -389,67 +390,78 @@ public final class ClientProxy {
         if (connection.isClosed()) {
             return;
         }
-        if (response instanceof Response.Opened opened) {
-            if (opened.session().equals(writes.session())) {
-                handshake.onOpened();
-                completer.backlog.onOutageEnded(lastId);
+        switch (response) {
+            case Response.Results results -> onResults(results.session(), results.first(), results.results());
+            case Response.Executed executed -> {
+                completer.releasesFor(executed, now).forEach(release -> submit(release, now));
+                onExecuted(
+                        writes.onResponse(executed.session(), executed.sequence(), now),
+                        executed.result(),
+                        executed.bodies());
             }
-        } else if (response instanceof Response.Executed executed) {
-            completer.releasesFor(executed, now).forEach(release -> submit(release, now));
-            onExecuted(
-                    writes.onResponse(executed.session(), executed.sequence(), now),
-                    executed.result(),
-                    executed.bodies());
-        } else if (response instanceof Response.Results results) {
-            onResults(results.session(), results.first(), results.results());
-        } else if (response instanceof Response.Part part) {
-            PendingWrite write = writes.inFlight(part.session(), part.sequence());
-            if (write != null && !write.returning) {
-                onPart(write, part);
+            case Response.Answered answered -> {
+                PendingRead read = reads.inFlight(answered.read());
+                if (read != null) {
+                    reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
+                    completer.succeed(
+                            read,
+                            new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()),
+                            now);
+                }
             }
-        } else if (response instanceof Response.Unreadable unreadable) {
-            PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
-            if (write != null && write.consumes()) {
-                write.unreadable = write.unreadable.with(unreadable.elements());
-                write.parts.clear();
-                writes.resendSoon(write, now);
+            case Response.Wake wake -> onWake(wake);
+            case Response.Opened opened -> {
+                if (opened.session().equals(writes.session())) {
+                    handshake.onOpened();
+                    completer.backlog.onOutageEnded(lastId);
+                }
             }
-        } else if (response instanceof Response.ReadEmpty empty) {
-            onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
-        } else if (response instanceof Response.Settled settled) {
-            PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
-            if (write != null) {
-                completer.fail(
-                        write,
-                        new OutcomeUnknownException(
-                                "outcome unknown: the leader could not return the result; see its log"),
-                        now);
+            case Response.Part part -> {
+                PendingWrite write = writes.inFlight(part.session(), part.sequence());
+                if (write != null && !write.returning) {
+                    onPart(write, part);
+                }
             }
-        } else if (response instanceof Response.Gap gap) {
-            PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
-            if (write != null && gap.from() <= gap.sequence()) {
-                writes.onGap(write, gap.from(), now);
+            case Response.Unreadable unreadable -> {
+                PendingWrite write = writes.onResponse(unreadable.session(), unreadable.sequence(), now);
+                if (write != null && write.consumes()) {
+                    write.unreadable = write.unreadable.with(unreadable.elements());
+                    write.parts.clear();
+                    writes.resendSoon(write, now);
+                }
             }
-        } else if (response instanceof Response.SessionUnknown unknown) {
-            if (unknown.session().equals(writes.session())) {
-                onSessionExpired();
+            case Response.ReadEmpty empty -> onReadEmpty(writes.onResponse(empty.session(), empty.sequence(), now));
+            case Response.Settled settled -> {
+                PendingWrite write = writes.onResponse(settled.session(), settled.sequence(), now);
+                if (write != null) {
+                    completer.fail(
+                            write,
+                            new OutcomeUnknownException(
+                                    "outcome unknown: the leader could not return the result; see its log"),
+                            now);
+                }
             }
-        } else if (response instanceof Response.NotExecuted rejected) {
-            onRejected(rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
-        } else if (response instanceof Response.Answered answered) {
-            PendingRead read = reads.inFlight(answered.read());
-            if (read != null) {
-                reads.onAnswered(read, answered.answer().valueBytes() + Action.totalBytes(answered.bodies()), now);
-                completer.succeed(
-                        read, new GridClient.ReadResult(answered.answer(), answered.bodies(), answered.index()), now);
+            case Response.Gap gap -> {
+                PendingWrite write = writes.onResponse(gap.session(), gap.sequence(), now);
+                if (write != null && gap.from() <= gap.sequence()) {
+                    writes.onGap(write, gap.from(), now);
+                }
             }
-        } else if (response instanceof Response.NotAnswered rejected) {
-            PendingRead read = reads.inFlight(rejected.read());
-            if (read != null) {
-                reads.onRejected(read, new Rejection(rejected.reason(), rejected.message()), now);
+            case Response.SessionUnknown unknown -> {
+                if (unknown.session().equals(writes.session())) {
+                    onSessionExpired();
+                }
             }
-        } else if (response instanceof Response.Wake wake) {
-            onWake(wake);
+            case Response.NotExecuted rejected ->
+                onRejected(
+                        rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
+            case Response.NotAnswered rejected -> {
+                PendingRead read = reads.inFlight(rejected.read());
+                if (read != null) {
+                    reads.onRejected(read, new Rejection(rejected.reason(), rejected.message()), now);
+                }
+            }
+            case Response.Abridged _ -> {} // ReplicaBodies passes it on with its bodies
         }
         flush();
     }
@@ -490,10 +502,15 @@ public final class ClientProxy {
             return;
         }
         now = nowNanos;
-        if (outcome instanceof Outcome.Batch batch) {
-            onResults(operations.session(), batch.first(), batch.parts());
-        } else if (outcome instanceof Outcome.Executed executed) {
-            onExecuted(writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
+        switch (outcome) {
+            case Outcome.Batch batch -> onResults(operations.session(), batch.first(), batch.parts());
+            case Outcome.Executed executed ->
+                onExecuted(
+                        writes.onResponse(operations.session(), operations.first(), now), executed.result(), List.of());
+            case Outcome.Opened _,
+                    Outcome.Settled _,
+                    Outcome.Gap _,
+                    Outcome.SessionUnknown _ -> {} // the leader reports these
         }
         flush();
     }

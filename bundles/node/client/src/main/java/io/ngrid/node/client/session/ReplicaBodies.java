@@ -68,16 +68,29 @@ public final class ReplicaBodies {
 
     /** Handles any response of the leader. Those without elements never wait, as on the leader [R8]. */
     public void onResponse(Response response) {
-        if (response instanceof Response.Abridged
-                || response instanceof Response.Part
-                || response instanceof Response.Unreadable
-                || (response instanceof Response.Executed executed
-                        && !executed.result().elements().isEmpty())) {
+        if (hasElements(response)) {
             arrivals.add(new Arrival(response, host.now() + MAX_WAIT_NANOS));
             advance();
         } else {
             host.deliver(response);
         }
+    }
+
+    private static boolean hasElements(Response response) {
+        return switch (response) {
+            case Response.Executed executed -> !executed.result().elements().isEmpty();
+            case Response.Abridged _, Response.Part _, Response.Unreadable _ -> true;
+            case Response.Results _,
+                    Response.Opened _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.Answered _,
+                    Response.NotAnswered _,
+                    Response.Wake _ -> false;
+        };
     }
 
     /** Must be called after the replica or the proxy has made progress. Returns when it is due at the latest. */
@@ -115,19 +128,31 @@ public final class ReplicaBodies {
     }
 
     private void pass(Arrival arrival) {
-        if (arrival.response instanceof Response.Abridged abridged) {
-            List<byte[]> bodies = arrival.bodies;
-            if (bodies == null) {
-                incomplete.add(Call.of(abridged.response()));
+        switch (arrival.response) {
+            case Response.Abridged abridged -> {
+                List<byte[]> bodies = arrival.bodies;
+                if (bodies == null) {
+                    incomplete.add(Call.of(abridged.response()));
+                }
+                pass(abridged.response().with(bodies == null ? List.of() : bodies));
             }
-            pass(abridged.response().with(bodies == null ? List.of() : bodies));
-        } else if (arrival.response instanceof Response.OfElements response) {
-            if (response instanceof Response.Part part && part.from() == 0) {
+            case Response.Part part
+            when part.from() == 0 -> {
                 incomplete.remove(Call.of(part)); // the rest of the earlier attempt may be lost with its connection
+                pass(part);
             }
-            pass(response);
-        } else {
-            host.deliver(arrival.response);
+            case Response.OfElements response -> pass(response);
+            case Response.Unreadable _,
+                    Response.Opened _,
+                    Response.Results _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.Answered _,
+                    Response.NotAnswered _,
+                    Response.Wake _ -> host.deliver(arrival.response);
         }
     }
 

@@ -119,16 +119,15 @@ final class WaitingCalls {
     }
 
     static String queue(PendingWrite call) {
-        if (call.action instanceof QueueAction.Adding offer) {
-            return offer.queue();
-        }
-        if (call.action instanceof QueueAction.Poll poll) {
-            return poll.queue();
-        }
         if (call.action instanceof DeliveryAction.Receive receive) {
             return receive.queue();
         }
-        throw new IllegalStateException("only polls, receives and offers wait, not " + call.action);
+        return switch ((QueueAction) call.action) {
+            case QueueAction.Adding offer -> offer.queue();
+            case QueueAction.Poll poll -> poll.queue();
+            case QueueAction.Move _, QueueAction.Clear _ ->
+                throw new IllegalStateException("only polls, receives and offers wait, not " + call.action);
+        };
     }
 
     private static Key listOf(PendingWrite call) {

@@ -10,7 +10,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.RoomDemand;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.KeyDeliveries;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.settings.DeliveryRate;
 import java.util.ArrayDeque;
@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -114,7 +115,7 @@ final class WakeScheduler {
             changeNanos = nowNanos;
         }
 
-        boolean hasExpired(QueueState queue, long nowNanos) {
+        boolean hasExpired(ReadOnlyQueue queue, long nowNanos) {
             changeNanos = queue.totalSize() == size ? changeNanos : nowNanos;
             size = queue.totalSize();
             return nowNanos - changeNanos >= GATHERING_NANOS || nowNanos - startNanos >= MAX_GATHERING_NANOS;
@@ -124,7 +125,7 @@ final class WakeScheduler {
     private static final class WaitList {
         final Key key;
         final LinkedHashMap<Member, Integer> waiters = new LinkedHashMap<>();
-        final Map<Long, Outstanding> outstanding = new LinkedHashMap<>();
+        final SequencedMap<Long, Outstanding> outstanding = new LinkedHashMap<>();
         private final Map<Member, Integer> unproposed = new HashMap<>();
         private final Deque<Expected> expected = new ArrayDeque<>();
         private long expectedCount;
@@ -136,7 +137,7 @@ final class WakeScheduler {
         /** The woken offers that have not fitted since the queue last changed. Each counts twice, except a step, which gets two turns. */
         private int failures;
 
-        private @Nullable QueueState examined;
+        private @Nullable ReadOnlyQueue examined;
 
         WaitList(Key key) {
             this.key = key;
@@ -151,7 +152,7 @@ final class WakeScheduler {
                 tooLarge = null;
             }
             RoomDemand last = tooLarge;
-            QueueState queue = last == null ? null : state.queue(key.queue());
+            ReadOnlyQueue queue = last == null ? null : state.queue(key.queue());
             failures = queue == examined || examined == null ? failures : 0;
             examined = queue;
             if (last == null || state.hasRoom(key.queue(), last.count(), last.bytes())) {
@@ -163,7 +164,7 @@ final class WakeScheduler {
 
         /** One receive blocks a strict queue. If several nodes were woken, the one nearest to the leader would always get the element. */
         private boolean isExclusive(GridState state) {
-            QueueState queue = key.room ? null : state.queue(key.queue());
+            ReadOnlyQueue queue = key.room ? null : state.queue(key.queue());
             return queue != null && queue.isStrict() && queue.totals().receipts() > 0;
         }
 
@@ -255,7 +256,7 @@ final class WakeScheduler {
     private final Map<Long, WaitList> listsByWake = new HashMap<>();
 
     /** The wakes that have no proposal yet. All have one lifetime, so they are in the order of their expiry. */
-    private final Map<Long, Outstanding> expiring = new LinkedHashMap<>();
+    private final SequencedMap<Long, Outstanding> expiring = new LinkedHashMap<>();
 
     /** The lists that the next {@link #dispatch} visits: those that have changed or are not idle [Q35]. */
     private final Set<WaitList> active = new LinkedHashSet<>();
@@ -371,7 +372,7 @@ final class WakeScheduler {
         lastDispatchNanos = nowNanos;
         timers.removeDue(logTime, active::add);
         while (!expiring.isEmpty()) {
-            Map.Entry<Long, Outstanding> oldest = expiring.entrySet().iterator().next();
+            Map.Entry<Long, Outstanding> oldest = expiring.firstEntry();
             if (oldest.getValue().expiresNanos - nowNanos > 0) {
                 break;
             }
@@ -403,7 +404,7 @@ final class WakeScheduler {
      * next is sent on time even if a commit takes longer than the interval.
      */
     private long withinLimits(WaitList list, GridState state, long wakes) {
-        QueueState queue = list.key.room ? null : state.queue(list.key.queue());
+        ReadOnlyQueue queue = list.key.room ? null : state.queue(list.key.queue());
         if (queue == null || !DeliveryLimits.applyTo(queue)) {
             return wakes;
         }
@@ -416,7 +417,7 @@ final class WakeScheduler {
         }
         long demand = list.outstanding.isEmpty()
                 ? now
-                : list.outstanding.values().iterator().next().logTime;
+                : list.outstanding.sequencedValues().getFirst().logTime;
         long next = DeliveryLimits.nextGrant(queue, demand);
         long interval = DeliveryLimits.intervalNanos(queue, rate);
         long grants = now < next ? 0 : 1 + (now - next) / interval;
@@ -427,7 +428,7 @@ final class WakeScheduler {
     }
 
     /** The number of wakes that the keys of a fair queue allow, up to the room for elements in flight [Q59]. */
-    private long withinKeyLimits(WaitList list, QueueState queue, long room, long now) {
+    private long withinKeyLimits(WaitList list, ReadOnlyQueue queue, long room, long now) {
         long waiters = list.waiters.values().stream()
                 .mapToLong(count -> Math.min(MAX_OUTSTANDING, count))
                 .sum();
@@ -449,10 +450,10 @@ final class WakeScheduler {
 
     /** Wakes the node of a step alone once the step fits. Returns false if the other waiters may be woken again. */
     private boolean gathers(WaitList list, Gathering step, GridState state, long nowNanos) {
-        QueueState queue = state.queue(list.key.queue());
+        ReadOnlyQueue queue = state.queue(list.key.queue());
         if (queue == null
                 || queue.settings().fullPolicy() != FullPolicy.REJECT
-                || !queue.cleared().hasRoom(step.demand.count(), step.demand.bytes())
+                || !queue.hasRoomWhenEmpty(step.demand.count(), step.demand.bytes())
                 || step.hasExpired(queue, nowNanos)
                 || (step.woken && list.outstanding.isEmpty())) {
             return false;

@@ -12,7 +12,7 @@ public final class BatchGrowth {
      * @param keyBacklog from this number, the elements that wait for the batch's ordering keys count as a backlog
      * @param waitEnd a log time by which its wait has ended
      */
-    public static Growth of(QueueState queue, List<DeliveryId> batch, int keyBacklog, long waitEnd) {
+    public static Growth of(ReadOnlyQueue queue, List<DeliveryId> batch, int keyBacklog, long waitEnd) {
         if (queue.held().blocked() >= keyBacklog && successors(queue, batch) >= keyBacklog) {
             return Growth.KEY_BACKLOG;
         } else if (DeliveryLimits.inFlightRoom(queue) > 0 && (hasUpcoming(queue, waitEnd) || takesOffer(queue, batch))) {
@@ -22,8 +22,8 @@ public final class BatchGrowth {
     }
 
     /** The number of elements that wait for the ordering keys of the batch. */
-    private static long successors(QueueState queue, List<DeliveryId> batch) {
-        OrderingKeys keys = queue.deliveries().ordering().indexed();
+    private static long successors(ReadOnlyQueue queue, List<DeliveryId> batch) {
+        OrderingKeys keys = QueueState.of(queue).deliveries().ordering().indexed();
         return batch.stream()
                 .map(id -> queue.record(id.sequence()))
                 .mapToLong(record -> record == null ? 0 : record.orderingKey())
@@ -33,12 +33,12 @@ public final class BatchGrowth {
                 .sum();
     }
 
-    private static boolean hasUpcoming(QueueState queue, long waitEnd) {
-        return queue.size() > 0 || queue.deliveries().records().others().aggregate() <= waitEnd;
+    private static boolean hasUpcoming(ReadOnlyQueue queue, long waitEnd) {
+        return queue.size() > 0 || QueueState.of(queue).deliveries().records().others().aggregate() <= waitEnd;
     }
 
     /** The size of the next element is unknown, so the smallest of the batch stands for it. */
-    private static boolean takesOffer(QueueState queue, List<DeliveryId> batch) {
+    private static boolean takesOffer(ReadOnlyQueue queue, List<DeliveryId> batch) {
         int bytes = batch.stream().mapToInt(id -> queue.sizeOf(id.sequence())).min().orElse(0);
         return queue.hasRoom(1, bytes)
                 || (queue.dropsFor(bytes) && (queue.held().blocked() > 0 || queue.isTemporary()));
