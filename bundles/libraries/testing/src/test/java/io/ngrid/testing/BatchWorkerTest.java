@@ -299,7 +299,8 @@ class BatchWorkerTest {
             throw new IllegalStateException("no connection is available");
         };
         Duration limit = Duration.ofSeconds(hangs ? 3 : 3_600);
-        try (QueueConsumer _ = orders.consume(settings.withLease(Duration.ofSeconds(3)).withHandlingMax(limit), sick)) {
+        try (QueueConsumer _ =
+                orders.consume(settings.withLease(Duration.ofSeconds(3)).withHandlingMax(limit), sick)) {
             isBlocked.await();
             try (QueueConsumer _ = orders.consume(WAITING.withBatch(5, ConsumerSettings.MAX_BATCH_WAIT), recorder)) {
                 assertThat(calls.take()).isEqualTo("b1 c1 d1 e1 f1");
@@ -314,16 +315,20 @@ class BatchWorkerTest {
     void aBadElementMakesNoDeadLetterOfAnotherAmongSeveralWorkers(int concurrency) {
         DistributedQueue<String> orders = queue(
                 DeliverySettings.UNSET.withMaxDeliveries(1),
-                IntStream.range(0, 300).mapToObj(i -> i % 70 == 9 ? "bad" : "good").toArray(String[]::new));
+                IntStream.range(0, 300)
+                        .mapToObj(i -> i % 70 == 9 ? "bad" : "good")
+                        .toArray(String[]::new));
         AtomicInteger handled = new AtomicInteger();
         BatchListener<String> listener = batch -> {
             failFor("bad", batch);
             handled.addAndGet(batch.size());
         };
-        ConsumerSettings settings = ConsumerSettings.DEFAULT.withBatch(40, Duration.ZERO).withConcurrency(concurrency);
+        ConsumerSettings settings =
+                ConsumerSettings.DEFAULT.withBatch(40, Duration.ZERO).withConcurrency(concurrency);
         try (QueueConsumer _ = orders.consume(settings, listener);
                 QueueConsumer _ = orders.consume(settings.withAutoPrefetch(), listener)) {
-            await().forever().until(() -> handled.get() + orders.deadLetters(0, 300).size() >= 300);
+            await().forever()
+                    .until(() -> handled.get() + orders.deadLetters(0, 300).size() >= 300);
         }
         assertThat(handled).hasValue(295);
         assertThat(orders.deadLetters(0, 300)).hasSize(5);
@@ -331,9 +336,10 @@ class BatchWorkerTest {
 
     @Test
     void aFailedBatchRepeatsNoElementOfAHeldKey() {
-        DistributedQueue<String> orders = queue(
-                DeliverySettings.UNSET.withOption("order", "fair").withOption("key.in.flight.max", "2"));
-        orders.offerAll(List.of("ax", "ay", "bx"), element -> OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
+        DistributedQueue<String> orders =
+                queue(DeliverySettings.UNSET.withOption("order", "fair").withOption("key.in.flight.max", "2"));
+        orders.offerAll(
+                List.of("ax", "ay", "bx"), element -> OfferOptions.NONE.withOrderingKey(element.substring(0, 1)));
 
         grid.runUntilIdle(orders, WAITING, recording(batch -> {
             if (batch.size() == 3) {

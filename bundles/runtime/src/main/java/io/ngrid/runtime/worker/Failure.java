@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  *     overload, or a missing quorum. The element is not at fault then
  */
 record Failure(
-        String subject, @Nullable FailureReason reason, StackTraceText trace, @Nullable Throwable refusal) {
+        String subject,
+        @Nullable FailureReason reason,
+        StackTraceText trace,
+        @Nullable Throwable refusal) {
     /** Causes can form a cycle. */
     private static final int MAX_CAUSES = 16;
 
@@ -30,7 +33,8 @@ record Failure(
     }
 
     static Failure ofTimeout(StackTraceElement[] interruptedAt) {
-        StackTraceText trace = StackTraceText.of("The listener exceeded handling.max, and was interrupted", interruptedAt);
+        StackTraceText trace =
+                StackTraceText.of("The listener exceeded handling.max, and was interrupted", interruptedAt);
         return new Failure("its listener", null, trace, null);
     }
 

@@ -31,7 +31,13 @@ final class HeldDelivery<E> extends Element {
     PendingAck pendingAck;
 
     HeldDelivery(Delivery<E> delivery, WorkerDelivery port, long bytes, LeaseTimer timer) {
-        super(delivery.id(), delivery.attempt(), delivery.orderingKey().orElse(null), isWrapped(delivery), bytes, timer);
+        super(
+                delivery.id(),
+                delivery.attempt(),
+                delivery.orderingKey().orElse(null),
+                isWrapped(delivery),
+                bytes,
+                timer);
         this.delivery = delivery;
         this.port = port;
         this.expiryNanos = timer.expiry();

@@ -143,7 +143,10 @@ final class Receiver<E> {
             return failed(thread, e);
         } catch (RuntimeException e) {
             LOG.debug(
-                    "queue={} {}: cannot release the element; its lease will expire", name, element, Printable.trace(e));
+                    "queue={} {}: cannot release the element; its lease will expire",
+                    name,
+                    element,
+                    Printable.trace(e));
         }
         return (core, _) -> core.released(element, Outcome.DONE);
     }

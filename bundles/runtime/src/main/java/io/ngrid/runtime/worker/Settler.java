@@ -82,7 +82,8 @@ final class Settler<E> {
         PendingAck pending = Objects.requireNonNull(first.pendingAck);
         first.pendingAck = null;
         RuntimeException error = errorOf(() -> {
-            var _ = pending.await(); // the tracking delivery records that of a step, and a plain one is applied or throws
+            var _ = pending.await(); // the tracking delivery records that of a step, and a plain one is applied or
+            // throws
         });
         Outcome outcome = LeaseCalls.outcomeOf(error);
         if (ack.withParts()) {
@@ -104,7 +105,8 @@ final class Settler<E> {
 
     SharedCore.Event giveBack(ConsumerThread thread, Effect.Return back) {
         HeldDelivery<E> held = HeldDelivery.of(back.element());
-        Runnable call = back.counted() ? failing(held, back.delay()) : () -> held.port().backOff(back.delay());
+        Runnable call =
+                back.counted() ? failing(held, back.delay()) : () -> held.port().backOff(back.delay());
         if (held.isSettled()) {
             return (core, now) -> core.settled(thread, Outcome.DONE, now);
         }

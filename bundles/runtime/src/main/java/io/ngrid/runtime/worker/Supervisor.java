@@ -123,8 +123,8 @@ final class Supervisor {
     }
 
     private void start(List<ConsumerThread> threads, Agent.Role role, String suffix) {
-        ConsumerThread started =
-                new ConsumerThread(role, "ngrid-consumer-" + queue + "-" + suffix, listener.getClassLoader(), loop::run);
+        ConsumerThread started = new ConsumerThread(
+                role, "ngrid-consumer-" + queue + "-" + suffix, listener.getClassLoader(), loop::run);
         threads.add(started); // first, so that no thread runs unsupervised
         started.thread().start();
     }

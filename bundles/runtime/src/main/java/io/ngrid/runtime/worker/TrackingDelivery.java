@@ -54,7 +54,11 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     private boolean rolledBack;
 
     /** @param receivingEarly the listener's thread; null if the next element is never received before the listener has returned */
-    TrackingDelivery(HeldDelivery<E> held, ListenerEvents events, @Nullable ConsumerThread receivingEarly, ListenerTransactions transactions) {
+    TrackingDelivery(
+            HeldDelivery<E> held,
+            ListenerEvents events,
+            @Nullable ConsumerThread receivingEarly,
+            ListenerTransactions transactions) {
         this.held = held;
         this.delivery = held.delivery();
         this.events = events;

@@ -1,6 +1,5 @@
 package io.ngrid.runtime.worker;
 
-import io.ngrid.runtime.Standing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StaleDeliveryException;
+import io.ngrid.runtime.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -44,7 +44,8 @@ class ExecutorsTest {
             }
             handled.add(batch.getFirst().element());
         };
-        try (QueueConsumer _ = QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT.withBatch(2, Duration.ZERO), listener)) {
+        try (QueueConsumer _ =
+                QueueConsumer.start(orders.queue(), ConsumerSettings.DEFAULT.withBatch(2, Duration.ZERO), listener)) {
             await().forever().until(() -> handled.size() >= count);
         }
         return handled;
@@ -104,7 +105,8 @@ class ExecutorsTest {
         core.orderRead(receiver, false, now);
         assertThat(core.pollWoken()).isSameAs(handler);
         assertThat(core.next(handler, now)).isInstanceOf(Effect.Check.class);
-        assertThat(core.checked(handler, Collections.nCopies(3, Standing.HELD), now)).isZero();
+        assertThat(core.checked(handler, Collections.nCopies(3, Standing.HELD), now))
+                .isZero();
         assertThat(core.next(handler, now)).isInstanceOf(Effect.Handle.class);
         orders.expireLeases();
 

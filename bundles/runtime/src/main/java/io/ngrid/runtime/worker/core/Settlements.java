@@ -91,7 +91,9 @@ final class Settlements {
             case FAILED ->
                 enqueue(agent, new Settlement(Settlement.Kind.COUNTED_RETURN, one, retries.afterFailure(element)));
             case UNFINISHED, REFUSED ->
-                enqueue(agent, new Settlement(Settlement.Kind.UNCOUNTED_RETURN, one, retries.afterReturn(element, verdict)));
+                enqueue(
+                        agent,
+                        new Settlement(Settlement.Kind.UNCOUNTED_RETURN, one, retries.afterReturn(element, verdict)));
             case INTERRUPTED -> enqueue(agent, new Settlement(Settlement.Kind.UNCOUNTED_RETURN, one, Duration.ZERO));
         }
     }
@@ -164,7 +166,9 @@ final class Settlements {
             if (givesUp || settlement.backoff.remainingNanos(now) == 0) {
                 agent.settlement = settlement;
                 each.remove();
-                return givesUp ? giveUp(agent, settlement) : send(agent, settlement, each.hasNext() ? each.next() : null, now);
+                return givesUp
+                        ? giveUp(agent, settlement)
+                        : send(agent, settlement, each.hasNext() ? each.next() : null, now);
             }
         }
         return null;

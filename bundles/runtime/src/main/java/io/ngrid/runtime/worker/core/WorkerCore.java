@@ -192,7 +192,9 @@ public final class WorkerCore {
         if (effect != null) {
             return effect;
         }
-        return isClosed && !settlements.hasDeferred() ? agents.stop(acknowledger) : new Effect.Wait(Effect.Wait.FOREVER);
+        return isClosed && !settlements.hasDeferred()
+                ? agents.stop(acknowledger)
+                : new Effect.Wait(Effect.Wait.FOREVER);
     }
 
     private Effect nextOfTimer(long now) {

@@ -56,7 +56,8 @@ class BatchesTest {
     void aBacklogOfKeysEndsEveryWaitUntilItIsGone() {
         List<Integer> thresholds = new ArrayList<>();
         int element = 0;
-        for (Growth growth : List.of(Growth.KEY_BACKLOG, Growth.KEY_BACKLOG, Growth.AFTER_THIS_BATCH, Growth.KEY_BACKLOG)) {
+        for (Growth growth :
+                List.of(Growth.KEY_BACKLOG, Growth.KEY_BACKLOG, Growth.AFTER_THIS_BATCH, Growth.KEY_BACKLOG)) {
             worker.prefetch(++element);
             thresholds.add(((Effect.Inspect) worker.core.next(worker.receiver, 0)).keyBacklog());
             worker.core.inspected(worker.receiver, Standing.HELD, growth, 0);
@@ -137,7 +138,10 @@ class BatchesTest {
         ScriptedWorker fast = new ScriptedWorker(ConsumerSettings.DEFAULT.withPrefetch(6), 6, 0);
         fast.prefetch(1, 2, 3, 4, 5, 6);
         fast.start(fast.handler, "1 2 3 4 5 6");
-        fast.core.batchFailed(fast.handler, IntStream.rangeClosed(1, 6).mapToObj(fast::element).toList(), 0);
+        fast.core.batchFailed(
+                fast.handler,
+                IntStream.rangeClosed(1, 6).mapToObj(fast::element).toList(),
+                0);
         fast.expect(fast.handler, "release 1 2 3 4 5 6");
         fast.confirm(1, 2, 3, 4, 5, 6);
         for (int suspect = 1; suspect <= 3; suspect++) {

@@ -322,7 +322,9 @@ class WorkersTest {
         set(DeliverySettings.UNSET.withStrict(true));
         assertThat(delivery.traits().hasBacklog()).isFalse();
         queue.offer("2");
-        assertThat(delivery.traits().hasBacklog()).as("after its acknowledgement").isTrue();
+        assertThat(delivery.traits().hasBacklog())
+                .as("after its acknowledgement")
+                .isTrue();
         set(DeliverySettings.UNSET.withStrict(false));
         assertThat(delivery.traits().hasBacklog()).isTrue();
     }
@@ -333,8 +335,7 @@ class WorkersTest {
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
         grid.advanceLogTime(Duration.ofMinutes(1));
-        assertThatThrownBy(delivery.startAck(List.of(), true)::await)
-                .isInstanceOf(StaleDeliveryException.class);
+        assertThatThrownBy(delivery.startAck(List.of(), true)::await).isInstanceOf(StaleDeliveryException.class);
         assertThat(queue).containsExactly("1");
     }
 

@@ -15,7 +15,8 @@ public final class BatchGrowth {
     public static Growth of(ReadOnlyQueue queue, List<DeliveryId> batch, int keyBacklog, long waitEnd) {
         if (queue.held().blocked() >= keyBacklog && successors(queue, batch) >= keyBacklog) {
             return Growth.KEY_BACKLOG;
-        } else if (DeliveryLimits.inFlightRoom(queue) > 0 && (hasUpcoming(queue, waitEnd) || takesOffer(queue, batch))) {
+        } else if (DeliveryLimits.inFlightRoom(queue) > 0
+                && (hasUpcoming(queue, waitEnd) || takesOffer(queue, batch))) {
             return Growth.POSSIBLE;
         }
         return queue.held().inFlight() > batch.size() ? Growth.AFTER_OTHER_DELIVERIES : Growth.AFTER_THIS_BATCH;
@@ -29,17 +30,20 @@ public final class BatchGrowth {
                 .mapToLong(record -> record == null ? 0 : record.orderingKey())
                 .distinct()
                 .mapToObj(keys::get)
-                .mapToLong(key -> key == null ? 0 : key.blocked().size() + key.redriven().size())
+                .mapToLong(key ->
+                        key == null ? 0 : key.blocked().size() + key.redriven().size())
                 .sum();
     }
 
     private static boolean hasUpcoming(ReadOnlyQueue queue, long waitEnd) {
-        return queue.size() > 0 || QueueState.of(queue).deliveries().records().others().aggregate() <= waitEnd;
+        return queue.size() > 0
+                || QueueState.of(queue).deliveries().records().others().aggregate() <= waitEnd;
     }
 
     /** The size of the next element is unknown, so the smallest of the batch stands for it. */
     private static boolean takesOffer(ReadOnlyQueue queue, List<DeliveryId> batch) {
-        int bytes = batch.stream().mapToInt(id -> queue.sizeOf(id.sequence())).min().orElse(0);
+        int bytes =
+                batch.stream().mapToInt(id -> queue.sizeOf(id.sequence())).min().orElse(0);
         return queue.hasRoom(1, bytes)
                 || (queue.dropsFor(bytes) && (queue.held().blocked() > 0 || queue.isTemporary()));
     }
