@@ -8,6 +8,7 @@ import io.ngrid.runtime.worker.core.Effect;
 import io.ngrid.runtime.worker.core.Element;
 import io.ngrid.runtime.worker.core.Outcome;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -21,14 +22,12 @@ record LeaseCalls(String queue, Duration lease, SharedCore core) {
 
     /** Reports an event, and sends the releases that it causes on the current thread. */
     void reportAndRelease(SharedCore.Event event) {
-        Effect.Release release = core.<Effect.@Nullable Release>ask((target, now) -> {
+        Optional<Effect.Release> release = core.ask((target, now) -> {
             event.apply(target, now);
-            return target.nextRelease();
+            return Optional.ofNullable(target.nextRelease());
         });
         try {
-            if (release != null) {
-                var _ = release(release);
-            }
+            release.ifPresent(this::release);
         } catch (Error e) {
             core.recover();
             throw e;

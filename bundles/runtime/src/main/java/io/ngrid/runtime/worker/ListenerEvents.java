@@ -10,9 +10,9 @@ import io.ngrid.runtime.worker.core.Effect;
 import io.ngrid.runtime.worker.core.KeyHold;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Reports those calls of a running listener that concern the worker's other elements. */
 record ListenerEvents(SharedCore core, Receiver<?> receiver, LeaseCalls leases) {
@@ -28,8 +28,9 @@ record ListenerEvents(SharedCore core, Receiver<?> receiver, LeaseCalls leases) 
         QueueTraits traits = Thread.currentThread().isInterrupted() ? QueueTraits.UNKNOWN : delivery.traits();
         AtomicResult result = null;
         try {
-            Effect.Receive receive = core.<Effect.@Nullable Receive>ask(
-                    (target, now) -> target.listenerAcknowledges(thread, traits, now));
+            Effect.Receive receive = core.ask(
+                            (target, now) -> Optional.ofNullable(target.listenerAcknowledges(thread, traits, now)))
+                    .orElse(null);
             if (receive == null) {
                 result = alone.get();
             } else {

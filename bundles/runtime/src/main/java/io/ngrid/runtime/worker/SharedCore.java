@@ -6,7 +6,6 @@ import io.ngrid.runtime.worker.core.WorkerCore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Gives the threads of a worker exclusive access to its core, and wakes those that have work. No application code runs under its lock. */
 final class SharedCore {
@@ -20,7 +19,7 @@ final class SharedCore {
 
     /** A call of the core that has a result. */
     @FunctionalInterface
-    interface Query<T extends @Nullable Object> {
+    interface Query<T> {
         T apply(WorkerCore core, long nowNanos);
     }
 
@@ -54,7 +53,7 @@ final class SharedCore {
         });
     }
 
-    synchronized <T extends @Nullable Object> T ask(Query<T> query) {
+    synchronized <T> T ask(Query<T> query) {
         try {
             return query.apply(core, System.nanoTime());
         } catch (Error e) {
