@@ -146,8 +146,8 @@ final class DeliveryExecution {
     }
 
     private Result execute(DeliveryAction.Nack action) {
-        if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
-            return Execution.invalid("a delay of " + action.delayNanos() + " ns");
+        if (!isDelay(action.delayNanos())) {
+            return invalidDelay(action.delayNanos());
         }
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
@@ -159,8 +159,8 @@ final class DeliveryExecution {
     }
 
     private Result execute(DeliveryAction.Release action) {
-        if (action.delayNanos() < 1 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
-            return Execution.invalid("a delay of " + action.delayNanos() + " ns");
+        if (action.delayNanos() == 0 || !isDelay(action.delayNanos())) {
+            return invalidDelay(action.delayNanos());
         }
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
@@ -172,8 +172,8 @@ final class DeliveryExecution {
     }
 
     private Result execute(DeliveryAction.Abandon action) {
-        if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
-            return Execution.invalid("a delay of " + action.delayNanos() + " ns");
+        if (!isDelay(action.delayNanos())) {
+            return invalidDelay(action.delayNanos());
         }
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
@@ -188,6 +188,14 @@ final class DeliveryExecution {
             case EXPIRED -> expireHeld(queue, id.sequence(), record);
         }
         return DONE;
+    }
+
+    private static boolean isDelay(long nanos) {
+        return nanos >= 0 && nanos <= DeliveryAction.MAX_DELAY_NANOS;
+    }
+
+    private static Result invalidDelay(long nanos) {
+        return Execution.invalid("a delay of " + nanos + " ns");
     }
 
     /** Like an acknowledgement, this affects no other lease of its key. A dead letter or redriven element never expires. */
