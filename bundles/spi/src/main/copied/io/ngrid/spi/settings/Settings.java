@@ -337,6 +337,12 @@ public final class Settings {
         return strict == null ? null : strict ? DeliveryOrder.STRICT : DeliveryOrder.NORMAL;
     }
 
+    /** Returns the value of {@code order}, or its default, as it is written in a file. */
+    public static String orderText(DeliverySettings settings) {
+        DeliveryOrder order = order(settings);
+        return Value.word(order == null ? DeliveryOrder.NORMAL : order);
+    }
+
     /** Returns a copy of the settings with another value of {@code order}, or without one. */
     public static DeliverySettings withOrder(DeliverySettings settings, @Nullable DeliveryOrder order) {
         return order == DeliveryOrder.FAIR

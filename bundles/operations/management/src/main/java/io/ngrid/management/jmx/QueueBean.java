@@ -15,9 +15,7 @@ import io.ngrid.spi.admin.KeyBacklogs;
 import io.ngrid.spi.admin.Management;
 import io.ngrid.spi.admin.QueueOperations;
 import io.ngrid.spi.admin.SearchOperations.Action;
-import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Settings;
-import io.ngrid.spi.settings.Value;
 import io.ngrid.spi.view.ClusterEvent;
 import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
@@ -245,7 +243,7 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     @Override
     public String getOrder() {
-        return Value.word(Objects.requireNonNullElse(Settings.order(applied().settings()), DeliveryOrder.NORMAL));
+        return Settings.orderText(applied().settings());
     }
 
     @Override
