@@ -380,7 +380,8 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     PendingAck startAddedParts(boolean withNext) {
         PendingAck started = takeAddedParts().start(held.port(), withNext);
         return () -> {
-            AtomicResult result = step(started::await);
+            recordStep(null);
+            AtomicResult result = finishStep(started::await);
             if (result.status() == AtomicResult.Status.LOCK_LOST) { // only the log can report these results
                 recordRefusal("the lock of a part from holding() was no longer held when the listener had returned;"
                         + " if the listener releases that lock, use ackWith instead of addToAck");
@@ -418,11 +419,11 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     public AtomicResult ackWith(AtomicPart... others) {
         requireNoAddedParts("ackWith");
         beginStep();
-        return step(() -> acknowledge(List.of(others), () -> delivery.ackWith(others)));
+        return finishStep(() -> acknowledge(List.of(others), () -> delivery.ackWith(others)));
     }
 
-    private AtomicResult step(Supplier<AtomicResult> call) {
-        recordStep(null);
+    /** Records the outcome of a step whose start has been recorded. */
+    private AtomicResult finishStep(Supplier<AtomicResult> call) {
         try {
             AtomicResult result = call.get();
             recordStep(result.status());
