@@ -122,19 +122,7 @@ final class GuardedTraceHook implements TraceHook {
 
         @Override
         public Map<String, String> headers() {
-            return get(this::validHeaders, Map.of());
-        }
-
-        private Map<String, String> validHeaders() {
-            OfferOptions valid = OfferOptions.NONE;
-            for (Map.Entry<String, String> header : span.headers().entrySet()) {
-                try {
-                    valid = valid.withHeader(header.getKey(), header.getValue());
-                } catch (IllegalArgumentException tooLarge) {
-                    break; // the first headers are useful without the others
-                }
-            }
-            return valid.headers();
+            return get(() -> Tracing.withHeaders(OfferOptions.NONE, span).headers(), Map.of());
         }
 
         @Override

@@ -2,7 +2,9 @@ package io.ngrid.runtime;
 
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.OfferOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -41,5 +43,24 @@ public final class Tracing {
     public static TraceHook.Span process(DistributedQueue<?> queue, List<? extends Delivery<?>> deliveries) {
         GuardedTraceHook hook = INSTALLED.get();
         return hook == null ? GuardedTraceHook.NO_SPAN : hook.process(queue, deliveries);
+    }
+
+    /**
+     * Adds the headers of a span, up to the first one that is already set or does not fit. The application's own headers take precedence,
+     * and a broken trace is better than a failed call.
+     */
+    public static OfferOptions withHeaders(OfferOptions options, TraceHook.Span span) {
+        OfferOptions traced = options;
+        for (Map.Entry<String, String> header : span.headers().entrySet()) {
+            if (options.headers().containsKey(header.getKey())) {
+                break;
+            }
+            try {
+                traced = traced.withHeader(header.getKey(), header.getValue());
+            } catch (IllegalArgumentException tooLarge) {
+                break; // the first headers are useful without the others
+            }
+        }
+        return traced;
     }
 }

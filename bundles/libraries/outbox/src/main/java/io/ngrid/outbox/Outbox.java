@@ -14,7 +14,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -233,28 +232,12 @@ public final class Outbox implements AutoCloseable {
             Connection connection, UUID cluster, AtomicPart.OfferWithOptions offer, TraceHook.Span span)
             throws SQLException {
         try {
-            insertRow(connection, cluster, offer, withHeaders(offer.options(), span));
+            insertRow(connection, cluster, offer, Tracing.withHeaders(offer.options(), span));
         } catch (SQLException | RuntimeException e) {
             span.fail(e);
             throw e;
         } finally {
             span.end(null);
         }
-    }
-
-    /** As for a direct offer, the application's own headers take precedence, and a broken trace is better than a failed call. */
-    private static OfferOptions withHeaders(OfferOptions options, TraceHook.Span span) {
-        OfferOptions traced = options;
-        for (Map.Entry<String, String> header : span.headers().entrySet()) {
-            if (options.headers().containsKey(header.getKey())) {
-                break;
-            }
-            try {
-                traced = traced.withHeader(header.getKey(), header.getValue());
-            } catch (IllegalArgumentException tooLarge) {
-                break;
-            }
-        }
-        return traced;
     }
 }
