@@ -26,6 +26,11 @@ public final class SendTrace {
         WriteResult apply(Action action) throws X;
     }
 
+    @FunctionalInterface
+    private interface Call<T, X extends Exception> {
+        T get() throws X;
+    }
+
     private final GridClient client;
     private final List<TraceHook.Span> spans = new ArrayList<>(1);
     private final Map<String, Map<String, String>> headers = new HashMap<>();
@@ -54,25 +59,24 @@ public final class SendTrace {
 
     /** Writes the action with the headers, and ends the spans. */
     public <X extends Exception> WriteResult run(Action action, Write<X> write) throws X {
-        return ending(action, plain -> write.apply(addTo(plain)));
+        return ending(() -> write.apply(addTo(action)));
     }
 
     /** Starts a write with the headers. The result blocks for its response, and ends the spans. */
     Supplier<WriteResult> start(Action action, Function<Action, Supplier<WriteResult>> write) {
-        try {
-            Supplier<WriteResult> response = write.apply(addTo(action));
-            return () -> ending(action, sent -> response.get());
-        } catch (RuntimeException | Error e) {
-            end(e, null);
-            throw e;
-        }
+        Supplier<WriteResult> response = endingOnFailure(() -> write.apply(addTo(action)));
+        return () -> ending(response::get);
     }
 
-    private <X extends Exception> WriteResult ending(Action action, Write<X> write) throws X {
+    private <X extends Exception> WriteResult ending(Call<WriteResult, X> write) throws X {
+        WriteResult response = endingOnFailure(write);
+        end(null, errorOf(response.result()));
+        return response;
+    }
+
+    private <T, X extends Exception> T endingOnFailure(Call<T, X> call) throws X {
         try {
-            WriteResult response = write.apply(action);
-            end(null, errorOf(response.result()));
-            return response;
+            return call.get();
         } catch (Throwable e) {
             end(e, null);
             throw e;
@@ -81,13 +85,7 @@ public final class SendTrace {
 
     /** Starts a write that uses {@link #addTo} and {@link #endingBefore}, and ends the spans if it fails. */
     public <T> CompletableFuture<T> runAsync(Supplier<CompletableFuture<T>> write) {
-        CompletableFuture<T> future;
-        try {
-            future = write.get();
-        } catch (RuntimeException | Error e) {
-            end(e, null);
-            throw e;
-        }
+        CompletableFuture<T> future = endingOnFailure(write::get);
         var _ = future.whenComplete((value, failure) -> end(failure, null));
         return future;
     }
