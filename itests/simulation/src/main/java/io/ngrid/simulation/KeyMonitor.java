@@ -116,9 +116,11 @@ final class KeyMonitor {
 
     private void succeeded(Action action) {
         if (action instanceof DeliveryAction.Nack nack) {
-            notBefore.put(nack.delivery().sequence(), time + nack.delayNanos());
-            attempts.merge(nack.delivery().sequence(), nack.counted() ? 0 : -1, Integer::sum);
-            yieldToEarlier(nack.delivery().sequence());
+            returned(nack.delivery().sequence(), nack.delayNanos(), nack.counted());
+        } else if (action instanceof DeliveryAction.Release release) {
+            returned(release.delivery().sequence(), release.delayNanos(), false);
+        } else if (action instanceof DeliveryAction.Extend extend) {
+            notBefore.merge(extend.delivery().sequence(), time + extend.leaseNanos(), Math::max);
         } else if (action instanceof DeliveryAction.Settling settling) { // an ack or a rejection
             remove(settling.delivery().sequence());
         } else if (action instanceof ElementAction.Cancel cancel) {
@@ -126,6 +128,12 @@ final class KeyMonitor {
         } else if (action instanceof DeliveryAction.AddDeadLetters letters) { // from an abandoned poll
             last += letters.bodies().size();
         }
+    }
+
+    private void returned(long sequence, long delayNanos, boolean counted) {
+        notBefore.put(sequence, time + delayNanos);
+        attempts.merge(sequence, counted ? 0 : -1, Integer::sum);
+        yieldToEarlier(sequence);
     }
 
     /** Returns the sequence that the result must have. */

@@ -203,7 +203,7 @@ record Plan(
         return seed > LAST_SEED_WITHOUT_DECLARATIONS && hasKeysAndLocks();
     }
 
-    /** Whether workers send atomic steps and grouped acknowledgements without waiting for them. */
+    /** Whether real worker cores run. */
     boolean hasWorkers() {
         return seed > LAST_SEED_WITHOUT_WORKERS && hasKeysAndLocks();
     }

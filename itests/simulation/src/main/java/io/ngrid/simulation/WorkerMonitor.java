@@ -11,16 +11,21 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.QueueState;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the calls of {@link WorkerWorkload} with the log. No later step or receive of a worker overtakes its step [S1], a caller learns the
- * step's true result [S3], and the parts of an element's steps are applied once, with its acknowledgement [Q19].
+ * step's true result [S3], and the parts of an element's steps are applied once, with its acknowledgement [Q19]. It also records what
+ * {@link StartRules} must know about the log.
  */
 final class WorkerMonitor {
     /** Counts for each element how often the parts of its steps were applied. */
@@ -45,6 +50,12 @@ final class WorkerMonitor {
     private final Set<String> acknowledged = new HashSet<>();
     private final Set<String> unchecked = new TreeSet<>();
 
+    /** For each queue of a worker, the last receipt before it became strict; {@link Long#MAX_VALUE} while it is not strict. */
+    private final Map<String, Long> lastReceiptBeforeStrict = new TreeMap<>();
+
+    private final Map<String, Long> lastReceipts = new HashMap<>();
+    private final Map<DeliveryRef, Long> lastReceiptBeforeHold = new HashMap<>();
+
     WorkerMonitor(InvariantMonitor monitor) {
         this.monitor = monitor;
     }
@@ -53,7 +64,7 @@ final class WorkerMonitor {
         return delivery.queue() + "/" + delivery.sequence();
     }
 
-    /** Records a call before it is made. No two steps may begin with the same acknowledgement, and no two receives may have the same lease. */
+    /** Records a call before it is made. No two steps may begin with the same acknowledgement and the same kind of part, and no two receives may have the same lease. */
     Call calling(long worker, Action action) {
         Call call = new Call(worker, calls.size() + 1L);
         calls.put(identity(action), call);
@@ -62,13 +73,20 @@ final class WorkerMonitor {
 
     private static Object identity(Action action) {
         if (action instanceof CompositeAction.Atomically step && !step.steps().isEmpty()) {
-            return step.steps().get(0);
+            // The key of an addition is an array, so only its kind can be compared.
+            Object second = step.steps().size() == 1 ? "" : step.steps().get(1).getClass();
+            return List.of(step.steps().getFirst(), second);
         }
         return action instanceof DeliveryAction.Receive receive ? receive.leaseNanos() : "";
     }
 
     /** Records a result in the log, which may be that of a retry. */
     void executed(Action action, Result result) {
+        if (action instanceof DeliveryAction.Receive receive && result instanceof Result.Received received) {
+            lastReceipts.merge(receive.queue(), received.receipt(), Math::max);
+        } else if (action instanceof DeliveryAction.Release release && result.equals(new Result.Flag(true))) {
+            lastReceiptBeforeHold.putIfAbsent(release.delivery(), lastReceipts.getOrDefault(release.delivery().queue(), 0L));
+        }
         Call call =
                 result instanceof Result.Step || result instanceof Result.Received ? calls.get(identity(action)) : null;
         if (call == null) {
@@ -105,6 +123,25 @@ final class WorkerMonitor {
                     () -> "the parts for " + effect + " were applied " + count + " times instead of " + expected);
         }
         unchecked.clear();
+        lastReceiptBeforeStrict.replaceAll((name, receipt) -> {
+            QueueState queue = state.queue(name);
+            return queue != null && queue.isStrict() ? Math.min(receipt, queue.totals().receipts()) : Long.MAX_VALUE;
+        });
+    }
+
+    /** Tracks the order of a queue from the next entry on. */
+    void watch(String queue) {
+        lastReceiptBeforeStrict.putIfAbsent(queue, Long.MAX_VALUE);
+    }
+
+    /** Whether a queue was strict before a receive, and has been strict ever since. */
+    boolean isStrictSince(String queue, long receipt) {
+        return receipt > lastReceiptBeforeStrict.getOrDefault(queue, Long.MAX_VALUE);
+    }
+
+    /** The last receipt of its queue before a delivery was released with a hold; empty if no such release has succeeded. */
+    Optional<Long> lastReceiptBeforeHold(DeliveryRef delivery) {
+        return Optional.ofNullable(lastReceiptBeforeHold.get(delivery));
     }
 
     void answered(Call step, Result.Step result) {

@@ -6,9 +6,11 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +18,18 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Fills the queues of {@link ConsumerWorkload} and {@link KeyWorkload}, and starts {@link SimulatedWorker}s on them. These compete with the
- * consumers of those workloads, and the same monitors check them.
+ * Fills a {@link WorkerQueue} and the queues of {@link ConsumerWorkload} and {@link KeyWorkload}, and runs {@link VirtualWorker}s on them for a few
+ * seconds each. These compete with the consumers of those workloads, and the same monitors check them.
  */
-final class WorkerWorkload implements SimulatedWorker.Context {
+final class WorkerWorkload {
     /** The queue to which steps offer. It is often full. */
     static final String RESULTS = "results";
 
     private static final long MILLI = 1_000_000;
+    private static final int MAX_WORKERS = 4;
+
+    /** The other workloads use lower caller IDs. */
+    private static final long FIRST_CALLER = 1_000_000;
 
     private final SimulatedCluster cluster;
     private final Recorder recorder;
@@ -31,7 +37,10 @@ final class WorkerWorkload implements SimulatedWorker.Context {
     private final SplittableRandom random;
     private final long timeoutNanos;
     private final List<Action> creations = new ArrayList<>();
+    private final WorkerQueue kind;
+    private final List<VirtualWorker> workers = new ArrayList<>();
     private long lastNumber;
+    private long nextCaller = FIRST_CALLER;
     private boolean stopped;
 
     WorkerWorkload(SimulatedCluster cluster, Plan plan, Recorder recorder) {
@@ -40,6 +49,7 @@ final class WorkerWorkload implements SimulatedWorker.Context {
         this.calls = new CoordinationCalls(cluster, plan);
         this.random = new SplittableRandom(plan.seed() * 31 + 17);
         this.timeoutNanos = plan.operationTimeoutNanos();
+        this.kind = WorkerProfile.pick(random, WorkerQueue.values());
         creations.add(new CatalogAction.CreateMap(MapSettings.of(WorkerMonitor.EFFECTS, "string", "string")));
         creations.add(new CatalogAction.CreateQueue(new QueueSettings(RESULTS, "bytes", List.of(), 2, FullPolicy.REJECT)
                 .with(DeliverySettings.UNSET.withDedupWindow(Duration.ofSeconds(2)))));
@@ -64,10 +74,12 @@ final class WorkerWorkload implements SimulatedWorker.Context {
 
     void stop() {
         stopped = true;
+        workers.forEach(worker -> worker.close(0));
     }
 
     int pending() {
-        return calls.pending();
+        workers.removeIf(worker -> !worker.isRunning());
+        return workers.size() + calls.pending();
     }
 
     /** Creates what is missing, and returns whether the node can use everything already. */
@@ -80,54 +92,90 @@ final class WorkerWorkload implements SimulatedWorker.Context {
     }
 
     private void act(SimulatedNode node) {
-        String queue = random.nextBoolean() ? DeliveryMonitor.QUEUE : KeyMonitor.QUEUE;
         GridState state = node.client().state();
-        if (state == null || state.queue(queue) == null) {
+        if (state == null) {
             return;
         }
+        operate(node, state);
+        workers.removeIf(worker -> !worker.isRunning());
+        List<VirtualWorker> open = workers.stream().filter(worker -> !worker.isClosing()).toList();
+        boolean startsWorker = open.size() < MAX_WORKERS;
+        String queue = startsWorker
+                ? WorkerProfile.pick(random, DeliveryMonitor.QUEUE, KeyMonitor.QUEUE, WorkerQueue.NAME)
+                : open.get(random.nextInt(open.size())).queue;
+        if (state.queue(queue) == null) {
+            return;
+        }
+        for (int i = random.nextInt(10); i > 0; i--) {
+            calls.write(node, offer(queue));
+        }
+        if (startsWorker) {
+            startWorker(node, queue);
+        }
+    }
+
+    /** Makes the calls of an operator. */
+    private void operate(SimulatedNode node, GridState state) {
         if (random.nextInt(6) == 0) {
             calls.write(node, new QueueAction.Clear(RESULTS));
         }
-        for (int i = random.nextInt(8); i > 0; i--) {
-            calls.write(node, offer(queue));
+        QueueState queue = state.queue(WorkerQueue.NAME);
+        if (queue == null) {
+            if (kind.existsAt(node.client().level())) {
+                calls.write(node, new CatalogAction.DefineQueue(kind.settings(false), false));
+            }
+        } else if (random.nextInt(queue.isPaused() ? 2 : 20) == 0) {
+            calls.write(node, new ElementAction.Pause(WorkerQueue.NAME, !queue.isPaused()));
+        } else if (random.nextInt(30) == 0) {
+            calls.write(node, new QueueAction.Clear(WorkerQueue.NAME));
+        } else if (kind == WorkerQueue.CHANGING_ORDER && random.nextInt(5) == 0) {
+            calls.write(node, new CatalogAction.DefineQueue(kind.settings(!queue.isStrict()), true));
         }
-        SimulatedWorker.Style[] styles = SimulatedWorker.Style.values();
-        new SimulatedWorker(this, node, queue, styles[random.nextInt(styles.length)], random.split()).start();
+    }
+
+    private void startWorker(SimulatedNode node, String queue) {
+        VirtualWorker worker = new VirtualWorker(this, node, queue, WorkerProfile.any(random), random.split());
+        workers.add(worker);
+        worker.start();
+        long lifeNanos = random.nextLong(WorkerProfile.pick(random, 500, 2_000, 5_000) * MILLI);
+        if (random.nextInt(4) == 0) {
+            worker.pause(random.nextLong(lifeNanos + 1), random.nextLong(WorkerProfile.pick(random, 5, 400) * MILLI));
+        }
+        worker.close(lifeNanos);
     }
 
     /** The elements have the form that the other consumers of their queue expect. */
     private Action offer(String queue) {
         long value = recorder.newValue();
         byte[] body = Values.encode(value, 0);
-        if (queue.equals(DeliveryMonitor.QUEUE)) {
-            return new QueueAction.Offer(queue, List.of(body));
+        if (queue.equals(KeyMonitor.QUEUE)) {
+            Map<String, String> headers = Map.of("value", Long.toString(value));
+            return new QueueAction.OfferWith(queue, Envelope.wrap(body, "account-" + random.nextInt(4), headers), null, 0);
+        } else if (queue.equals(WorkerQueue.NAME) && kind == WorkerQueue.CONCURRENT_KEYS) {
+            return new QueueAction.OfferWith(queue, Envelope.wrap(body, "team-" + random.nextInt(2), Map.of()), null, 0);
         }
-        Map<String, String> headers = Map.of("value", Long.toString(value));
-        return new QueueAction.OfferWith(queue, Envelope.wrap(body, "account-" + random.nextInt(4), headers), null, 0);
+        return new QueueAction.Offer(queue, List.of(body));
     }
 
-    @Override
-    public SimulatedCluster cluster() {
+    SimulatedCluster cluster() {
         return cluster;
     }
 
-    @Override
-    public CoordinationCalls calls() {
+    CoordinationCalls calls() {
         return calls;
     }
 
-    @Override
-    public long timeoutNanos() {
+    long timeoutNanos() {
         return timeoutNanos;
     }
 
-    @Override
-    public boolean isStopped() {
-        return stopped;
+    /** A caller ID that no earlier call has returned. */
+    long nextCaller() {
+        return nextCaller++;
     }
 
-    @Override
-    public long nextNumber() {
+    /** A number that no earlier call has returned. */
+    long nextNumber() {
         return ++lastNumber;
     }
 }
