@@ -54,12 +54,15 @@ final class CoreMonitor {
             case Effect.Check(List<Element> elements) -> {
                 if (view.role == Role.HANDLER) {
                     ledger.of(elements).forEach(element -> element.assign(view, now));
+                    settlements.continuing(view);
                 }
             }
             case Effect.Handle(List<Element> elements) -> starting(view, ledger.of(elements), now);
             case Effect.Wait(long nanos) -> {
                 if (view.role == Role.TIMER) {
                     holdings.timerWaits(nanos, now);
+                } else if (nanos == Effect.Wait.FOREVER) {
+                    settlements.continuing(view);
                 }
             }
             case Effect.Receive _ -> starts.receiving(view);
@@ -70,7 +73,8 @@ final class CoreMonitor {
             case Effect.Release release -> releasing(release);
             case Effect.ConfirmRelease(Element element) -> releasing(ledger.of(element));
             case Effect.Renew renewal -> holdings.renewing(ledger.of(renewal.elements()), now);
-            case Effect.AwaitAck _, Effect.ReadOrder _, Effect.ReadTraits _, Effect.Stop _ -> {}
+            case Effect.Stop _ -> settlements.continuing(view);
+            case Effect.AwaitAck _, Effect.ReadOrder _, Effect.ReadTraits _ -> {}
         }
         if (!(effect instanceof Effect.Release)) {
             starts.endCheck(view);
@@ -132,7 +136,7 @@ final class CoreMonitor {
                 batches.failed(ledger.of(failed.unsettled()));
                 starts.banPrefetch(new WorkerLedger.Ban("[W7]", "a batch has failed"));
             }
-            case WorkerEvent.Settled settled -> settlements.settled(ledger.of(settled.elements()), settled.outcome());
+            case WorkerEvent.Settled settled -> settlements.settled(ledger.of(settled.agent()), ledger.of(settled.elements()), settled.outcome());
             case WorkerEvent.StepEnded ended -> settlements.stepEnded(ledger.of(ended.element()), ended.verdict());
             case WorkerEvent.Released(Element element, Outcome outcome) -> {
                 if (!outcome.isTransient()) {

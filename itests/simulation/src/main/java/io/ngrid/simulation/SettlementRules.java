@@ -5,6 +5,7 @@ import io.ngrid.runtime.worker.core.Verdict;
 import io.ngrid.simulation.HeldElement.Phase;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,9 @@ final class SettlementRules {
 
     /** The elements whose settlement has failed, alone or in a group. */
     private final Set<HeldElement> failed = new HashSet<>();
+
+    /** Those of them that have not been sent again, with the agent that has learned of the failure. */
+    private final Map<HeldElement, WorkerLedger.AgentView> unrepeated = new LinkedHashMap<>();
 
     private boolean hasGraceEnded;
 
@@ -91,6 +95,7 @@ final class SettlementRules {
     }
 
     private void requireDuty(HeldElement element, Duty action) {
+        unrepeated.remove(element);
         Duty duty = duties.getOrDefault(element, Duty.NONE);
         ledger.require(
                 duty == action,
@@ -99,12 +104,19 @@ final class SettlementRules {
     }
 
     /** The failure of a group is no result for its elements. */
-    void settled(List<HeldElement> elements, Outcome outcome) {
+    void settled(WorkerLedger.AgentView agent, List<HeldElement> elements, Outcome outcome) {
         if (outcome == Outcome.DONE || (elements.size() == 1 && !outcome.isTransient())) {
             elements.forEach(element -> owe(element, Duty.NONE));
         } else {
             failed.addAll(elements);
+            elements.forEach(element -> unrepeated.put(element, agent));
         }
+    }
+
+    /** The agent turns to its next call, or has nothing left to do. */
+    void continuing(WorkerLedger.AgentView agent) {
+        unrepeated.forEach((element, owner) -> ledger.require(
+                element.hasEnded || !owner.equals(agent), "[W1]", () -> "a failed settlement is not repeated for " + element));
     }
 
     void endGrace() {
@@ -120,7 +132,6 @@ final class SettlementRules {
     /** A closed worker does not repeat a failed release, but warns of it. */
     void terminated() {
         for (HeldElement element : ledger.held(each -> each.phase != Phase.RELEASING)) {
-            ledger.require(!failed.contains(element), "[W1]", () -> "a failed settlement was not repeated for " + element);
             ledger.require(false, "[W3]", () -> "the worker has neither settled nor released " + element);
         }
     }

@@ -175,6 +175,9 @@ final class VirtualAgent extends Agent {
         if (isReceiveInterrupted) {
             onResult.accept(received(List.of()));
             return;
+        } else if (worker.random.nextInt(300) < worker.profile.mishapPercent()) { // as when its codec is unavailable
+            onResult.accept(receiveFailed());
+            return;
         }
         WorkerCalls.Receiving started = calls.receive(receive);
         receiving = started;

@@ -42,14 +42,14 @@ record WorkerProfile(
                 .withShutdownGrace(Duration.ofMillis(pick(random, 0, 300, 1_000)));
         settings = random.nextInt(5) == 0
                 ? settings.withAutoPrefetch()
-                : settings.withPrefetch(pick(random, 0, 0, 0, 1, 3, 8));
-        int batchMax = pick(random, 1, 1, 1, 2, 4);
+                : settings.withPrefetch(pick(random, 0, 0, 0, 2, 8, 8));
+        int batchMax = pick(random, 1, 1, 1, 2, 4, 6);
         return new WorkerProfile(
                 settings,
                 batchMax,
                 batchMax == 1 ? 0 : millis(pick(random, 0, 30, 300, 1_500)),
                 pick(random, Style.PLAIN, Style.PLAIN, Style.ADDED_PARTS, Style.ADDED_PARTS, Style.OWN_ACK),
-                millis(pick(random, 1, 1, 10, 80, 300)),
+                millis(pick(random, 1, 10, 80, 80, 300)),
                 pick(random, 0, 10, 30),
                 pick(random, 0, 0, 0, 60),
                 random.nextInt(8) == 0);

@@ -20,6 +20,10 @@ enum WorkerQueue {
 
     static final String NAME = "shifts";
 
+    static WorkerQueue of(long seed) {
+        return values()[Math.floorMod(seed, values().length)];
+    }
+
     /** @param isStrict applies only to {@link #CHANGING_ORDER} */
     QueueSettings settings(boolean isStrict) {
         DeliverySettings plain = DeliverySettings.UNSET.withMaxDeliveries(0);

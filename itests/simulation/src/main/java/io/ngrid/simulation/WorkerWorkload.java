@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 
 /**
@@ -27,6 +28,11 @@ final class WorkerWorkload {
 
     private static final long MILLI = 1_000_000;
     private static final int MAX_WORKERS = 4;
+
+    /** Further elements would only make a run slower. */
+    private static final int MAX_BACKLOG = 20;
+
+    private static final List<String> QUEUES = List.of(DeliveryMonitor.QUEUE, KeyMonitor.QUEUE, WorkerQueue.NAME);
 
     /** The other workloads use lower caller IDs. */
     private static final long FIRST_CALLER = 1_000_000;
@@ -49,7 +55,7 @@ final class WorkerWorkload {
         this.calls = new CoordinationCalls(cluster, plan);
         this.random = new SplittableRandom(plan.seed() * 31 + 17);
         this.timeoutNanos = plan.operationTimeoutNanos();
-        this.kind = WorkerProfile.pick(random, WorkerQueue.values());
+        this.kind = WorkerQueue.of(plan.seed());
         creations.add(new CatalogAction.CreateMap(MapSettings.of(WorkerMonitor.EFFECTS, "string", "string")));
         creations.add(new CatalogAction.CreateQueue(new QueueSettings(RESULTS, "bytes", List.of(), 2, FullPolicy.REJECT)
                 .with(DeliverySettings.UNSET.withDedupWindow(Duration.ofSeconds(2)))));
@@ -100,13 +106,15 @@ final class WorkerWorkload {
         workers.removeIf(worker -> !worker.isRunning());
         List<VirtualWorker> open = workers.stream().filter(worker -> !worker.isClosing()).toList();
         boolean startsWorker = open.size() < MAX_WORKERS;
-        String queue = startsWorker
-                ? WorkerProfile.pick(random, DeliveryMonitor.QUEUE, KeyMonitor.QUEUE, WorkerQueue.NAME)
-                : open.get(random.nextInt(open.size())).queue;
-        if (state.queue(queue) == null) {
+        List<String> queues = (startsWorker ? QUEUES.stream() : open.stream().map(worker -> worker.queue))
+                .filter(name -> state.queue(name) != null)
+                .toList();
+        if (queues.isEmpty()) {
             return;
         }
-        for (int i = random.nextInt(10); i > 0; i--) {
+        String queue = queues.get(random.nextInt(queues.size()));
+        long room = MAX_BACKLOG - Objects.requireNonNull(state.queue(queue)).totalSize();
+        for (long i = Math.min(random.nextInt(10), room); i > 0; i--) {
             calls.write(node, offer(queue));
         }
         if (startsWorker) {

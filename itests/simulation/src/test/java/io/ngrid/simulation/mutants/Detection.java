@@ -24,13 +24,14 @@ record Detection(long seed, String violation) {
      * Runs a compiled mutant until a seed violates a rule.
      *
      * @param directory the compiled mutant
+     * @param type runs a seed
      * @param expected the start of the violation; others are ignored
      * @param first the seed to try first
      * @param seeds how many seeds to try afterwards, starting at 1, or at 1,001 if the first is above 1,000
      */
-    static Optional<Detection> find(Path directory, String expected, long first, long seeds)
+    static Optional<Detection> find(Path directory, Class<? extends LongFunction<String>> type, String expected, long first, long seeds)
             throws ReflectiveOperationException, InterruptedException {
-        LongFunction<String> run = Mutant.load(directory, SeedRun.class);
+        LongFunction<String> run = Mutant.load(directory, type);
         for (long next = 0; next <= seeds; next++) {
             if (Thread.interrupted()) { // the test has timed out
                 throw new InterruptedException();

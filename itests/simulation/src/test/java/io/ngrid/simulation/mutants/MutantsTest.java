@@ -48,6 +48,7 @@ class MutantsTest {
                     mutant.compile(mutantDirectory);
                     return Detection.find(
                             mutantDirectory,
+                            SeedRun.class,
                             Mutants.DETECTED_AS.getOrDefault(mutant.number(), ""),
                             Mutants.FOUND_BY.getOrDefault(mutant.number(), 1L),
                             SEEDS);
