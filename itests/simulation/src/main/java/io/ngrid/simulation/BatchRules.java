@@ -28,12 +28,20 @@ final class BatchRules {
 
     private boolean mayBeStrict = true;
 
+    /** Each call that ends after the latest failure lets a worker with prefetch keep at most one further suspect. */
+    private int callsSinceFailure;
+
     BatchRules(WorkerLedger ledger) {
         this.ledger = ledger;
         this.profile = ledger.profile;
     }
 
+    void handled() {
+        callsSinceFailure++;
+    }
+
     void failed(List<HeldElement> unsettled) {
+        callsSinceFailure = 0;
         unsettled.forEach(element -> suspects.add(element.delivery.ref.sequence()));
         excused.addAll(ledger.held(element -> element.phase == Phase.ARRIVED)); // they can be suspects now
     }
@@ -76,9 +84,9 @@ final class BatchRules {
 
     void inspected(List<HeldElement> batch, Standing first, Growth growth, long now) {
         boolean canGrow = switch (growth) {
-            case POSSIBLE -> true;
+            case UNKNOWN, POSSIBLE -> true;
             case AFTER_OTHER_DELIVERIES -> now - batch.getLast().arrivedNanos < STALL_NANOS;
-            case AFTER_THIS_BATCH -> false;
+            case AFTER_THIS_BATCH, KEY_BACKLOG -> false;
         };
         if (first != Standing.HELD || !canGrow) {
             excused.addAll(batch);
@@ -98,8 +106,8 @@ final class BatchRules {
                 "[W7]",
                 () -> "an element of a failed batch is not handled alone: " + call);
         List<HeldElement> kept = ledger.held(element -> element.phase == Phase.WAITING && isSuspect(element));
-        ledger.require(
-                kept.size() <= ledger.handlers(), "[W7]", () -> "the worker keeps more suspects than it has handlers: " + kept);
+        long max = ledger.handlers() + Math.min(profile.prefetch(), callsSinceFailure);
+        ledger.require(kept.size() <= max, "[W7]", () -> "the worker keeps more than " + max + " suspects: " + kept);
         if (call.size() == 1) {
             suspects.remove(call.getFirst().delivery.ref.sequence());
         }

@@ -130,7 +130,10 @@ final class CoreMonitor {
                 endIfRemoved(batch.getFirst(), inspected.first());
             }
             case WorkerEvent.Checked checked -> checked(checked);
-            case WorkerEvent.Handled handled -> settlements.handled(ledger.of(handled.elements()), handled.verdicts(), now);
+            case WorkerEvent.Handled handled -> {
+                settlements.handled(ledger.of(handled.elements()), handled.verdicts(), now);
+                batches.handled();
+            }
             case WorkerEvent.BatchFailed failed -> {
                 settlements.batchFailed(ledger.of(failed.elements()), ledger.of(failed.unsettled()), now);
                 batches.failed(ledger.of(failed.unsettled()));

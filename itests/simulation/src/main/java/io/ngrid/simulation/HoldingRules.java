@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.runtime.QueueTraits;
 import io.ngrid.simulation.HeldElement.Phase;
@@ -31,7 +31,7 @@ final class HoldingRules {
         this.ledger = ledger;
         this.profile = ledger.profile;
         this.intervalNanos = profile.leaseNanos() / LeaseTimer.RENEWALS_PER_LEASE;
-        QueueState queue = ledger.monitor.states.latest().queue(ledger.queue);
+        ReadOnlyQueue queue = ledger.monitor.states.latest().queue(ledger.queue);
         this.mustNotPrefetch =
                 queue != null && (queue.isFair() || queue.settings().deliveries().options().containsKey("in.flight.max"));
     }

@@ -105,7 +105,7 @@ final class VirtualAgent extends Agent {
                 QueueTraits traits = VirtualDelivery.of(element).traits();
                 reportSoon((core, _) -> core.traitsRead(this, traits));
             }
-            case Effect.Inspect inspect -> inspect(List.copyOf(inspect.elements()), inspect.room());
+            case Effect.Inspect inspect -> inspect(List.copyOf(inspect.elements()), inspect.keyBacklog());
             case Effect.ConfirmRelease(Element element) -> confirmRelease(element);
             case Effect.Return back -> giveBack(back);
             case Effect.GiveUp _ -> report(WorkerEvent.NONE);
@@ -127,10 +127,10 @@ final class VirtualAgent extends Agent {
         reportSoon(new WorkerEvent.Checked(this, elements, standings));
     }
 
-    private void inspect(List<Element> elements, int room) {
+    private void inspect(List<Element> elements, int keyBacklog) {
         Standing first = VirtualDelivery.of(elements.getFirst()).standing();
         Growth growth = VirtualDelivery.of(elements.getLast())
-                .growth(elements.stream().map(Element::id).toList(), room, worker.profile.batchWaitNanos());
+                .growth(elements.stream().map(Element::id).toList(), keyBacklog, worker.profile.batchWaitNanos());
         reportSoon(new WorkerEvent.Inspected(this, elements, first, growth));
     }
 

@@ -85,8 +85,8 @@ final class VirtualDelivery extends Element {
         return isWrapped ? QueueTraits.UNKNOWN : DeliveryPredictions.traits(client.state(), ref, attempt);
     }
 
-    Growth growth(List<DeliveryId> batch, int room, long waitNanos) {
-        return isWrapped ? Growth.POSSIBLE : DeliveryPredictions.growth(client.state(), ref, batch, room, waitNanos);
+    Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {
+        return isWrapped ? Growth.UNKNOWN : DeliveryPredictions.growth(client.state(), ref, batch, keyBacklog, waitNanos);
     }
 
     /** Records the success of a renewal that was sent at the given time. */

@@ -58,7 +58,7 @@ interface WorkerEvent {
     record BatchFailed(Agent agent, List<Element> elements, List<Element> unsettled) implements WorkerEvent {
         @Override
         public void apply(WorkerCore core, long now) {
-            core.batchFailed(agent, unsettled);
+            core.batchFailed(agent, unsettled, now);
         }
     }
 

@@ -11,7 +11,7 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.StoredValue;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -124,7 +124,7 @@ final class WorkerMonitor {
         }
         unchecked.clear();
         lastReceiptBeforeStrict.replaceAll((name, receipt) -> {
-            QueueState queue = state.queue(name);
+            ReadOnlyQueue queue = state.queue(name);
             return queue != null && queue.isStrict() ? Math.min(receipt, queue.totals().receipts()) : Long.MAX_VALUE;
         });
     }

@@ -10,7 +10,7 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class WorkerWorkload {
     }
 
     void start() {
-        cluster.time().at(cluster.time().now() + random.nextInt(400) * MILLI, () -> {
+        cluster.time().at(cluster.time().now() + random.nextInt(600) * MILLI, () -> {
             if (!stopped) {
                 SimulatedNode node =
                         cluster.nodes().get(random.nextInt(cluster.nodes().size()));
@@ -114,7 +114,7 @@ final class WorkerWorkload {
         }
         String queue = queues.get(random.nextInt(queues.size()));
         long room = MAX_BACKLOG - Objects.requireNonNull(state.queue(queue)).totalSize();
-        for (long i = Math.min(random.nextInt(10), room); i > 0; i--) {
+        for (long i = Math.min(random.nextInt(9), room); i > 0; i--) {
             calls.write(node, offer(queue));
         }
         if (startsWorker) {
@@ -127,7 +127,7 @@ final class WorkerWorkload {
         if (random.nextInt(6) == 0) {
             calls.write(node, new QueueAction.Clear(RESULTS));
         }
-        QueueState queue = state.queue(WorkerQueue.NAME);
+        ReadOnlyQueue queue = state.queue(WorkerQueue.NAME);
         if (queue == null) {
             if (kind.existsAt(node.client().level())) {
                 calls.write(node, new CatalogAction.DefineQueue(kind.settings(false), false));

@@ -16,7 +16,7 @@ public final class WorkerRun implements LongFunction<String> {
     private static final long DURATION_NANOS = 12 * SECOND;
 
     /** Each start of the workload adds a producer. Several cause a backlog, so that the buffers of the workers are often full. */
-    private static final int PRODUCERS = 3;
+    private static final int PRODUCERS = 5;
 
     private static final boolean LINES = Boolean.getBoolean("lines");
 
