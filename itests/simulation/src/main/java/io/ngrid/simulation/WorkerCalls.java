@@ -160,7 +160,7 @@ final class WorkerCalls {
         List<Action> parts = new ArrayList<>(List.of(
                 new DeliveryAction.Ack(delivery),
                 new MapAction.Add(WorkerMonitor.EFFECTS, bytes(WorkerMonitor.effectOf(delivery)), 1, 0, true)));
-        if (random.nextInt(3) == 0) {
+        if (random.nextBoolean()) {
             UUID dedupKey = random.nextBoolean() ? null : new UUID(0, random.nextInt(2));
             parts.add(new QueueAction.OfferWith(WorkerWorkload.RESULTS, bytes("result"), dedupKey, 0));
         }
@@ -235,8 +235,11 @@ final class WorkerCalls {
         }));
     }
 
+    /** Faults rarely hit a settlement in flight, so some get a timeout that leaves their outcome unknown. */
     private CompletableFuture<WriteResult> write(Action action, boolean withNext) {
-        return withNext ? client.writeWithNext(action, timeoutNanos) : client.write(action, timeoutNanos);
+        boolean isHasty = random.nextInt(200) < profile.mishapPercent();
+        long nanos = isHasty ? 1 + random.nextLong(WorkerProfile.millis(WorkerProfile.pick(random, 2, 30))) : timeoutNanos;
+        return withNext ? client.writeWithNext(action, nanos) : client.write(action, nanos);
     }
 
     private static Outcome outcomeOf(Result.Verdict verdict) {

@@ -66,7 +66,7 @@ final class WorkerWorkload {
     }
 
     void start() {
-        cluster.time().at(cluster.time().now() + random.nextInt(600) * MILLI, () -> {
+        cluster.time().at(cluster.time().now() + random.nextInt(500) * MILLI, () -> {
             if (!stopped) {
                 SimulatedNode node =
                         cluster.nodes().get(random.nextInt(cluster.nodes().size()));
