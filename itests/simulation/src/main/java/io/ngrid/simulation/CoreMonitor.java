@@ -153,7 +153,7 @@ final class CoreMonitor {
             }
             case WorkerEvent.Failed(Agent agent) -> failed(ledger.of(agent), now);
             case WorkerEvent.HoldRequested(KeyHold hold, DeliveryRef delivery) -> starts.holdRequested(hold, delivery);
-            case WorkerEvent.HoldAnswered(_, DeliveryRef delivery) -> starts.holdAnswered(delivery);
+            case WorkerEvent.HoldAnswered answered -> starts.holdAnswered(answered.delivery());
             case WorkerEvent.Paused(boolean isPaused) -> starts.setPaused(isPaused);
             case WorkerEvent.Closed _ -> starts.close();
             case WorkerEvent.GraceEnded _ -> settlements.endGrace();

@@ -32,8 +32,8 @@ final class HoldingRules {
         this.profile = ledger.profile;
         this.intervalNanos = profile.leaseNanos() / LeaseTimer.RENEWALS_PER_LEASE;
         ReadOnlyQueue queue = ledger.monitor.states.latest().queue(ledger.queue);
-        this.mustNotPrefetch =
-                queue != null && (queue.isFair() || queue.settings().deliveries().options().containsKey("in.flight.max"));
+        this.mustNotPrefetch = queue != null
+                && (queue.isFair() || queue.settings().deliveries().options().containsKey("in.flight.max"));
     }
 
     void received(List<HeldElement> elements, QueueTraits traits) {
@@ -49,7 +49,10 @@ final class HoldingRules {
         List<HeldElement> unfinished = ledger.held(element -> element.phase == Phase.WAITING
                 || (element.phase == Phase.RUNNING && !acknowledgedByListener.contains(element)));
         long max = ledger.handlers() * profile.batchMax() + (mustNotPrefetch ? 0 : profile.prefetch());
-        ledger.require(unfinished.size() <= max, "[W6]", () -> "the worker holds more than " + max + " elements: " + unfinished);
+        ledger.require(
+                unfinished.size() <= max,
+                "[W6]",
+                () -> "the worker holds more than " + max + " elements: " + unfinished);
         deferred.addAll(ledger.held(element -> element.phase == Phase.HANDLED && handler.equals(element.handler)));
         List<HeldElement> unanswered = ledger.held(deferred::contains);
         ledger.require(
@@ -82,6 +85,7 @@ final class HoldingRules {
     }
 
     private boolean isHung(HeldElement element, long now) {
-        return element.phase == Phase.RUNNING && now - element.phaseNanos > profile.settings().handlingMax().toNanos();
+        return element.phase == Phase.RUNNING
+                && now - element.phaseNanos > profile.settings().handlingMax().toNanos();
     }
 }

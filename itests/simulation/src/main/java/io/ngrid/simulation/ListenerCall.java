@@ -32,8 +32,19 @@ final class ListenerCall {
     }
 
     private static final Mishap[] MISHAPS = {
-        Mishap.THROWS, Mishap.THROWS, Mishap.THROWS, Mishap.IS_REFUSED, Mishap.IS_REFUSED, Mishap.HANGS, Mishap.IGNORES_INTERRUPT,
-        Mishap.HOLDS_KEY, Mishap.HOLDS_KEY, Mishap.HOLDS_KEY, Mishap.LOSES_DELIVERY, Mishap.LOSES_DELIVERY, Mishap.LOSES_DELIVERY
+        Mishap.THROWS,
+        Mishap.THROWS,
+        Mishap.THROWS,
+        Mishap.IS_REFUSED,
+        Mishap.IS_REFUSED,
+        Mishap.HANGS,
+        Mishap.IGNORES_INTERRUPT,
+        Mishap.HOLDS_KEY,
+        Mishap.HOLDS_KEY,
+        Mishap.HOLDS_KEY,
+        Mishap.LOSES_DELIVERY,
+        Mishap.LOSES_DELIVERY,
+        Mishap.LOSES_DELIVERY
     };
 
     private final VirtualWorker worker;
@@ -161,11 +172,14 @@ final class ListenerCall {
     private void end(@Nullable Verdict thrown) {
         Verdict failure = interrupt == null ? thrown : interrupt;
         if (failure == null) {
-            agent.report(new WorkerEvent.Handled(agent, elements, elements.stream().map(this::verdict).toList()));
+            agent.report(new WorkerEvent.Handled(
+                    agent, elements, elements.stream().map(this::verdict).toList()));
         } else if (elements.size() == 1) {
             agent.report(new WorkerEvent.Handled(agent, elements, List.of(failure)));
         } else {
-            List<Element> unsettled = elements.stream().filter(element -> !VirtualDelivery.of(element).isSettled).toList();
+            List<Element> unsettled = elements.stream()
+                    .filter(element -> !VirtualDelivery.of(element).isSettled)
+                    .toList();
             agent.report(new WorkerEvent.BatchFailed(agent, elements, unsettled));
         }
     }

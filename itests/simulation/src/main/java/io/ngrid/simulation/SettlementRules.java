@@ -48,13 +48,15 @@ final class SettlementRules {
     }
 
     void stepEnded(HeldElement element, Verdict verdict) {
-        owe(element, switch (verdict) {
-            case DONE -> Duty.ACK;
-            case DONE_WITH_PARTS -> Duty.STEP;
-            case FAILED -> Duty.COUNTED_RETURN;
-            case UNFINISHED, REFUSED, INTERRUPTED -> Duty.UNCOUNTED_RETURN;
-            case SETTLED -> Duty.NONE;
-        });
+        owe(
+                element,
+                switch (verdict) {
+                    case DONE -> Duty.ACK;
+                    case DONE_WITH_PARTS -> Duty.STEP;
+                    case FAILED -> Duty.COUNTED_RETURN;
+                    case UNFINISHED, REFUSED, INTERRUPTED -> Duty.UNCOUNTED_RETURN;
+                    case SETTLED -> Duty.NONE;
+                });
     }
 
     void batchFailed(List<HeldElement> call, List<HeldElement> unsettled, long now) {
@@ -116,7 +118,9 @@ final class SettlementRules {
     /** The agent turns to its next call, or has nothing left to do. */
     void continuing(WorkerLedger.AgentView agent) {
         unrepeated.forEach((element, owner) -> ledger.require(
-                element.hasEnded || !owner.equals(agent), "[W1]", () -> "a failed settlement is not repeated for " + element));
+                element.hasEnded || !owner.equals(agent),
+                "[W1]",
+                () -> "a failed settlement is not repeated for " + element));
     }
 
     void endGrace() {

@@ -46,7 +46,9 @@ final class StartRules {
     void receiving(WorkerLedger.AgentView agent) {
         List<HeldElement> unconfirmed = ledger.held(element -> element.phase == Phase.RELEASING);
         ledger.require(
-                unconfirmed.isEmpty(), "[W4]", () -> "the worker receives before it has confirmed the release of " + unconfirmed);
+                unconfirmed.isEmpty(),
+                "[W4]",
+                () -> "the worker receives before it has confirmed the release of " + unconfirmed);
         ledger.require(!isPaused && !isClosed, "[W2]", () -> "a paused or closed worker receives");
         agent.requested = ledger.advance();
         agent.ban = null;
@@ -90,7 +92,8 @@ final class StartRules {
         String key = element.delivery.key;
         return key != null
                 && element.isUnstarted()
-                && (!element.equals(latestOfKey.get(key)) || holds.values().stream().anyMatch(hold -> hold.key().equals(key)));
+                && (!element.equals(latestOfKey.get(key))
+                        || holds.values().stream().anyMatch(hold -> hold.key().equals(key)));
     }
 
     void starting(WorkerLedger.AgentView handler, HeldElement element, long now) {
@@ -131,7 +134,8 @@ final class StartRules {
     /** The log shows which receives have preceded the hold. One that has failed without reaching the log holds nothing. */
     private void checkHold(HeldElement element, DeliveryRef delivery, KeyHold hold, long now) {
         if (hold.key().equals(element.delivery.key) && hold.endNanos() - now > 0) {
-            long lastReceipt = log.lastReceiptBeforeHold(delivery).orElse(answeredHolds.contains(delivery) ? 0 : Long.MAX_VALUE);
+            long lastReceipt =
+                    log.lastReceiptBeforeHold(delivery).orElse(answeredHolds.contains(delivery) ? 0 : Long.MAX_VALUE);
             ledger.require(
                     element.delivery.ref.receipt() > lastReceipt,
                     "[W9]",
@@ -168,8 +172,11 @@ final class StartRules {
     /** Like {@link #banAll}, for the elements that no handler has taken yet. Without prefetch, the receiver only serves idle handlers. */
     void banPrefetch(WorkerLedger.Ban ban) {
         if (ledger.profile.prefetch() > 0) {
-            ledger.agents().stream().filter(agent -> agent.role == Role.RECEIVER).forEach(agent -> agent.ban = ban);
-            ledger.held(element -> element.isUnstarted() && element.receiver.role == Role.RECEIVER && element.handler == null)
+            ledger.agents().stream()
+                    .filter(agent -> agent.role == Role.RECEIVER)
+                    .forEach(agent -> agent.ban = ban);
+            ledger.held(element ->
+                            element.isUnstarted() && element.receiver.role == Role.RECEIVER && element.handler == null)
                     .forEach(element -> element.ban = ban);
         }
     }

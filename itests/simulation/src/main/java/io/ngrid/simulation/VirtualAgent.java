@@ -57,7 +57,10 @@ final class VirtualAgent extends Agent {
         Effect current = worker.next(this, result);
         effect = current;
         turn++;
-        if (current instanceof Effect.Handle handle) { // immediately, so that a close can interrupt each call that it has not prevented
+        if (current
+                instanceof
+                Effect.Handle
+                        handle) { // immediately, so that a close can interrupt each call that it has not prevented
             call = new ListenerCall(worker, this, handle.elements());
         }
         if (current instanceof Effect.Wait || current instanceof Effect.Stop) {
@@ -100,7 +103,10 @@ final class VirtualAgent extends Agent {
             case Effect.AwaitAck ack -> await(ack);
             case Effect.Receive receive -> receive(receive, this::report);
             case Effect.ReadOrder _ ->
-                worker.when(caller, calls.readOrder(), strict -> report(new WorkerEvent.OrderRead(this, strict.orElse(null))));
+                worker.when(
+                        caller,
+                        calls.readOrder(),
+                        strict -> report(new WorkerEvent.OrderRead(this, strict.orElse(null))));
             case Effect.ReadTraits(Element element) -> {
                 QueueTraits traits = VirtualDelivery.of(element).traits();
                 reportSoon((core, _) -> core.traitsRead(this, traits));
@@ -122,8 +128,9 @@ final class VirtualAgent extends Agent {
     }
 
     private void check(List<Element> elements) {
-        List<Standing> standings =
-                elements.stream().map(element -> VirtualDelivery.of(element).standing()).toList();
+        List<Standing> standings = elements.stream()
+                .map(element -> VirtualDelivery.of(element).standing())
+                .toList();
         reportSoon(new WorkerEvent.Checked(this, elements, standings));
     }
 
@@ -151,9 +158,13 @@ final class VirtualAgent extends Agent {
         VirtualDelivery first = VirtualDelivery.of(ack.elements().getFirst());
         CompletableFuture<WorkerCalls.Reply> pending = Objects.requireNonNull(first.pendingAck);
         first.pendingAck = null;
-        worker.when(caller, pending, reply -> report(ack.withParts()
-                ? new WorkerEvent.StepEnded(this, first, reply.verdict())
-                : new WorkerEvent.Settled(this, ack.elements(), reply.outcome())));
+        worker.when(
+                caller,
+                pending,
+                reply -> report(
+                        ack.withParts()
+                                ? new WorkerEvent.StepEnded(this, first, reply.verdict())
+                                : new WorkerEvent.Settled(this, ack.elements(), reply.outcome())));
     }
 
     private void giveBack(Effect.Return back) {
@@ -161,13 +172,21 @@ final class VirtualAgent extends Agent {
         if (VirtualDelivery.of(back.element()).isSettled) {
             report(new WorkerEvent.Settled(this, elements, Outcome.DONE));
         } else {
-            worker.when(caller, calls.giveBack(back), reply -> report(new WorkerEvent.Settled(this, elements, reply.outcome())));
+            worker.when(
+                    caller,
+                    calls.giveBack(back),
+                    reply -> report(new WorkerEvent.Settled(this, elements, reply.outcome())));
         }
     }
 
     private void confirmRelease(Element element) {
-        worker.when(caller, calls.release(VirtualDelivery.of(element), 0), reply -> report(
-                reply.outcome().isTransient() ? receiveFailed() : new WorkerEvent.Released(element, Outcome.DONE)));
+        worker.when(
+                caller,
+                calls.release(VirtualDelivery.of(element), 0),
+                reply -> report(
+                        reply.outcome().isTransient()
+                                ? receiveFailed()
+                                : new WorkerEvent.Released(element, Outcome.DONE)));
     }
 
     /** Receives, and passes on the event with the result. */
@@ -188,7 +207,9 @@ final class VirtualAgent extends Agent {
     }
 
     private WorkerEvent received(List<Element> elements) {
-        QueueTraits traits = elements.isEmpty() ? QueueTraits.UNKNOWN : VirtualDelivery.of(elements.getFirst()).traits();
+        QueueTraits traits = elements.isEmpty()
+                ? QueueTraits.UNKNOWN
+                : VirtualDelivery.of(elements.getFirst()).traits();
         boolean isAborted = isReceiveInterrupted || (call != null && call.isInterrupted());
         return new WorkerEvent.Received(this, elements, traits, isAborted);
     }

@@ -46,7 +46,8 @@ final class VirtualDelivery extends Element {
         }
     }
 
-    VirtualDelivery(GridClient client, WorkerProfile profile, DeliveryRef ref, int attempt, byte[] body, Timing timing) {
+    VirtualDelivery(
+            GridClient client, WorkerProfile profile, DeliveryRef ref, int attempt, byte[] body, Timing timing) {
         String key = Envelope.of(body).orderingKey();
         super(
                 new DeliveryId(ref.created(), ref.sequence(), ref.receipt()),
@@ -86,7 +87,9 @@ final class VirtualDelivery extends Element {
     }
 
     Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {
-        return isWrapped ? Growth.UNKNOWN : DeliveryPredictions.growth(client.state(), ref, batch, keyBacklog, waitNanos);
+        return isWrapped
+                ? Growth.UNKNOWN
+                : DeliveryPredictions.growth(client.state(), ref, batch, keyBacklog, waitNanos);
     }
 
     /** Records the success of a renewal that was sent at the given time. */

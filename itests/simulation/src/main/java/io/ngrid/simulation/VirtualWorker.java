@@ -48,7 +48,8 @@ final class VirtualWorker {
     private boolean isClosing;
     private boolean isTerminated;
 
-    VirtualWorker(WorkerWorkload workload, SimulatedNode node, String queue, WorkerProfile profile, SplittableRandom random) {
+    VirtualWorker(
+            WorkerWorkload workload, SimulatedNode node, String queue, WorkerProfile profile, SplittableRandom random) {
         this.workload = workload;
         this.cluster = workload.cluster();
         this.node = node;
@@ -60,7 +61,8 @@ final class VirtualWorker {
         this.owner = workload.nextCaller();
         this.name = "worker " + owner;
         this.calls = new WorkerCalls(workload, node, queue, profile, random.split());
-        this.core = new WorkerCore(profile.settings(), profile.batchMax(), profile.batchWaitNanos(), random.split(), now());
+        this.core =
+                new WorkerCore(profile.settings(), profile.batchMax(), profile.batchWaitNanos(), random.split(), now());
         this.monitor = new CoreMonitor(new WorkerLedger(cluster.monitor(), name, queue, profile));
     }
 
@@ -165,14 +167,19 @@ final class VirtualWorker {
     void release(Effect.Release release) {
         for (Element element : release.elements()) {
             long delayNanos = profile.isWrapped() ? random.nextLong(millis(300)) : 0;
-            when(owner, calls.release(VirtualDelivery.of(element), 0),
-                    reply -> later(owner, delayNanos, () -> report(new WorkerEvent.Released(element, reply.outcome()))));
+            when(
+                    owner,
+                    calls.release(VirtualDelivery.of(element), 0),
+                    reply ->
+                            later(owner, delayNanos, () -> report(new WorkerEvent.Released(element, reply.outcome()))));
         }
     }
 
     void renew(Effect.Renew renewal) {
         for (Element element : renewal.elements()) {
-            when(owner, calls.renew(VirtualDelivery.of(element)),
+            when(
+                    owner,
+                    calls.renew(VirtualDelivery.of(element)),
                     reply -> report(new WorkerEvent.Renewed(element, renewal.sentNanos(), reply.outcome())));
         }
     }
@@ -233,7 +240,8 @@ final class VirtualWorker {
             monitor.terminated();
             isTerminated = true;
         } else if (now() - deadlineNanos >= 0) {
-            monitor.abandoned(agents.stream().filter(VirtualAgent::sleepsForever).toList());
+            monitor.abandoned(
+                    agents.stream().filter(VirtualAgent::sleepsForever).toList());
             isTerminated = true;
         } else {
             later(owner, millis(50), () -> awaitCleanup(deadlineNanos));

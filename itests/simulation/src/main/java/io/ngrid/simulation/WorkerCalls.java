@@ -71,7 +71,8 @@ final class WorkerCalls {
     private final long timeoutNanos;
     private Result.@Nullable Received lastReceived;
 
-    WorkerCalls(WorkerWorkload workload, SimulatedNode node, String queue, WorkerProfile profile, SplittableRandom random) {
+    WorkerCalls(
+            WorkerWorkload workload, SimulatedNode node, String queue, WorkerProfile profile, SplittableRandom random) {
         this.workload = workload;
         this.monitor = workload.cluster().monitor().workers;
         this.cases = new StepCases(workload.cluster(), queue);
@@ -113,13 +114,15 @@ final class WorkerCalls {
 
     private List<Element> deliveries(Result.Received received, WriteResult response, long calledNanos) {
         lastReceived = received.sequences().isEmpty() ? null : received;
-        VirtualDelivery.Timing timing =
-                new VirtualDelivery.Timing(calledNanos, calledNanos + Math.min(response.unsentNanos(), now() - calledNanos));
+        VirtualDelivery.Timing timing = new VirtualDelivery.Timing(
+                calledNanos, calledNanos + Math.min(response.unsentNanos(), now() - calledNanos));
         List<Element> deliveries = new ArrayList<>();
         for (int i = 0; i < received.sequences().size(); i++) {
-            DeliveryRef ref = new DeliveryRef(queue, received.queue(), received.sequences().get(i), received.receipt());
+            DeliveryRef ref = new DeliveryRef(
+                    queue, received.queue(), received.sequences().get(i), received.receipt());
             int attempt = AttemptCount.attempt(received.attempts().get(i));
-            deliveries.add(new VirtualDelivery(client, profile, ref, attempt, response.bodies().get(i), timing));
+            deliveries.add(new VirtualDelivery(
+                    client, profile, ref, attempt, response.bodies().get(i), timing));
         }
         return deliveries;
     }
@@ -201,7 +204,9 @@ final class WorkerCalls {
         boolean holds = delayNanos > 0 && delivery.key != null && client.level() >= ReplayLevels.FAIR_QUEUES;
         return settle(
                 delivery,
-                holds ? new DeliveryAction.Release(delivery.ref, delayNanos) : new DeliveryAction.Nack(delivery.ref, delayNanos, false, ""),
+                holds
+                        ? new DeliveryAction.Release(delivery.ref, delayNanos)
+                        : new DeliveryAction.Nack(delivery.ref, delayNanos, false, ""),
                 false);
     }
 
@@ -238,7 +243,8 @@ final class WorkerCalls {
     /** Faults rarely hit a settlement in flight, so some get a timeout that leaves their outcome unknown. */
     private CompletableFuture<WriteResult> write(Action action, boolean withNext) {
         boolean isHasty = random.nextInt(200) < profile.mishapPercent();
-        long nanos = isHasty ? 1 + random.nextLong(WorkerProfile.millis(WorkerProfile.pick(random, 2, 30))) : timeoutNanos;
+        long nanos =
+                isHasty ? 1 + random.nextLong(WorkerProfile.millis(WorkerProfile.pick(random, 2, 30))) : timeoutNanos;
         return withNext ? client.writeWithNext(action, nanos) : client.write(action, nanos);
     }
 

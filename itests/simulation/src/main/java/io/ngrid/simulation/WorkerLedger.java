@@ -59,7 +59,8 @@ final class WorkerLedger {
     }
 
     void require(boolean condition, String rule, Supplier<String> message) {
-        monitor.require(condition, rule, () -> message.get() + " (" + worker + ", queue=" + queue + " " + profile + ")");
+        monitor.require(
+                condition, rule, () -> message.get() + " (" + worker + ", queue=" + queue + " " + profile + ")");
     }
 
     /** Returns a position in the worker's history that follows all earlier ones. */

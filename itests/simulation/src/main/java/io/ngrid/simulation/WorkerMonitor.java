@@ -85,7 +85,9 @@ final class WorkerMonitor {
         if (action instanceof DeliveryAction.Receive receive && result instanceof Result.Received received) {
             lastReceipts.merge(receive.queue(), received.receipt(), Math::max);
         } else if (action instanceof DeliveryAction.Release release && result.equals(new Result.Flag(true))) {
-            lastReceiptBeforeHold.putIfAbsent(release.delivery(), lastReceipts.getOrDefault(release.delivery().queue(), 0L));
+            lastReceiptBeforeHold.putIfAbsent(
+                    release.delivery(),
+                    lastReceipts.getOrDefault(release.delivery().queue(), 0L));
         }
         Call call =
                 result instanceof Result.Step || result instanceof Result.Received ? calls.get(identity(action)) : null;
@@ -125,7 +127,9 @@ final class WorkerMonitor {
         unchecked.clear();
         lastReceiptBeforeStrict.replaceAll((name, receipt) -> {
             ReadOnlyQueue queue = state.queue(name);
-            return queue != null && queue.isStrict() ? Math.min(receipt, queue.totals().receipts()) : Long.MAX_VALUE;
+            return queue != null && queue.isStrict()
+                    ? Math.min(receipt, queue.totals().receipts())
+                    : Long.MAX_VALUE;
         });
     }
 

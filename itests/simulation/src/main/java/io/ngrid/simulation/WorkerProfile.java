@@ -48,7 +48,14 @@ record WorkerProfile(
                 settings,
                 batchMax,
                 batchMax == 1 ? 0 : millis(pick(random, 0, 30, 300, 1_500)),
-                pick(random, Style.PLAIN, Style.PLAIN, Style.ADDED_PARTS, Style.ADDED_PARTS, Style.ADDED_PARTS, Style.OWN_ACK),
+                pick(
+                        random,
+                        Style.PLAIN,
+                        Style.PLAIN,
+                        Style.ADDED_PARTS,
+                        Style.ADDED_PARTS,
+                        Style.ADDED_PARTS,
+                        Style.OWN_ACK),
                 millis(pick(random, 1, 10, 80, 150, 300)),
                 pick(random, 0, 10, 30),
                 pick(random, 0, 0, 0, 60),
@@ -76,7 +83,8 @@ record WorkerProfile(
     @Override
     public String toString() {
         return "concurrency=" + settings.concurrency() + " prefetch=" + (settings.autoPrefetch() ? "auto" : prefetch())
-                + " batch.max=" + batchMax + " batch.wait=" + Duration.ofNanos(batchWaitNanos).toMillis() + "ms lease="
+                + " batch.max=" + batchMax + " batch.wait="
+                + Duration.ofNanos(batchWaitNanos).toMillis() + "ms lease="
                 + settings.lease().toMillis() + "ms " + style + (isWrapped ? " wrapped" : "");
     }
 }

@@ -32,9 +32,12 @@ enum WorkerQueue {
             case FEW_ATTEMPTS -> plain.withMaxDeliveries(4);
             case SMALL -> plain;
             case IN_FLIGHT_MAX -> plain.withOption("in.flight.max", "5");
-            case CONCURRENT_KEYS -> Settings.withOrder(plain, DeliveryOrder.FAIR).withOption("key.in.flight.max", "4");
+            case CONCURRENT_KEYS ->
+                Settings.withOrder(plain, DeliveryOrder.FAIR).withOption("key.in.flight.max", "4");
         };
-        return QueueSettings.of(NAME, "bytes").withCapacity(this == SMALL ? 3 : 24).with(deliveries);
+        return QueueSettings.of(NAME, "bytes")
+                .withCapacity(this == SMALL ? 3 : 24)
+                .with(deliveries);
     }
 
     boolean existsAt(int level) {

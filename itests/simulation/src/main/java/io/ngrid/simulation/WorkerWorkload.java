@@ -104,7 +104,8 @@ final class WorkerWorkload {
         }
         operate(node, state);
         workers.removeIf(worker -> !worker.isRunning());
-        List<VirtualWorker> open = workers.stream().filter(worker -> !worker.isClosing()).toList();
+        List<VirtualWorker> open =
+                workers.stream().filter(worker -> !worker.isClosing()).toList();
         boolean startsWorker = open.size() < MAX_WORKERS;
         List<String> queues = (startsWorker ? QUEUES.stream() : open.stream().map(worker -> worker.queue))
                 .filter(name -> state.queue(name) != null)
@@ -158,9 +159,11 @@ final class WorkerWorkload {
         byte[] body = Values.encode(value, 0);
         if (queue.equals(KeyMonitor.QUEUE)) {
             Map<String, String> headers = Map.of("value", Long.toString(value));
-            return new QueueAction.OfferWith(queue, Envelope.wrap(body, "account-" + random.nextInt(4), headers), null, 0);
+            return new QueueAction.OfferWith(
+                    queue, Envelope.wrap(body, "account-" + random.nextInt(4), headers), null, 0);
         } else if (queue.equals(WorkerQueue.NAME) && kind == WorkerQueue.CONCURRENT_KEYS) {
-            return new QueueAction.OfferWith(queue, Envelope.wrap(body, "team-" + random.nextInt(2), Map.of()), null, 0);
+            return new QueueAction.OfferWith(
+                    queue, Envelope.wrap(body, "team-" + random.nextInt(2), Map.of()), null, 0);
         }
         return new QueueAction.Offer(queue, List.of(body));
     }

@@ -34,7 +34,13 @@ public final class WorkerRun implements LongFunction<String> {
         Plan plan = Plan.of(seed, Options.any());
         int nodes = seed % 4 == 0 ? 3 : 1;
         SimulatedCluster cluster = new SimulatedCluster(
-                nodes, 0, seed, plan.electionTimeout(), 32 << 20, Components.real(), LINES ? System.out::println : null);
+                nodes,
+                0,
+                seed,
+                plan.electionTimeout(),
+                32 << 20,
+                Components.real(),
+                LINES ? System.out::println : null);
         for (int i = 0; i < nodes; i++) {
             cluster.add(new SimulatedNode.Machine(), plan.maxDelayNanos() / 20, plan.maxDelayNanos());
         }

@@ -29,7 +29,8 @@ record Detection(long seed, String violation) {
      * @param first the seed to try first
      * @param seeds how many seeds to try afterwards, starting at 1, or at 1,001 if the first is above 1,000
      */
-    static Optional<Detection> find(Path directory, Class<? extends LongFunction<String>> type, String expected, long first, long seeds)
+    static Optional<Detection> find(
+            Path directory, Class<? extends LongFunction<String>> type, String expected, long first, long seeds)
             throws ReflectiveOperationException, InterruptedException {
         LongFunction<String> run = Mutant.load(directory, type);
         for (long next = 0; next <= seeds; next++) {

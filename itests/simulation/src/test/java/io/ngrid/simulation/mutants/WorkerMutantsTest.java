@@ -21,21 +21,29 @@ class WorkerMutantsTest {
     static List<WorkerMutants.Case> selected() {
         List<String> wanted = List.of(System.getProperty("ngrid.mutants", "").split(",", -1));
         return WorkerMutants.ALL.stream()
-                .filter(each -> wanted.contains("") || wanted.contains(each.mutant().number()))
+                .filter(each ->
+                        wanted.contains("") || wanted.contains(each.mutant().number()))
                 .toList();
     }
 
     @Test
     void mutantsStillMatchTheSources() {
-        assertThat(WorkerMutants.ALL).map(WorkerMutants.Case::mutant).map(Mutant::sources).isNotEmpty();
+        assertThat(WorkerMutants.ALL)
+                .map(WorkerMutants.Case::mutant)
+                .map(Mutant::sources)
+                .isNotEmpty();
     }
 
     @Test
     @Tag("slow")
     void seedsPassWithoutMutants() {
-        LongStream.concat(LongStream.rangeClosed(1, 10), WorkerMutants.ALL.stream().mapToLong(WorkerMutants.Case::seed))
+        LongStream.concat(
+                        LongStream.rangeClosed(1, 10),
+                        WorkerMutants.ALL.stream().mapToLong(WorkerMutants.Case::seed))
                 .distinct()
-                .forEach(seed -> assertThat(new WorkerRun().apply(seed)).as("seed %d", seed).isEmpty());
+                .forEach(seed -> assertThat(new WorkerRun().apply(seed))
+                        .as("seed %d", seed)
+                        .isEmpty());
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -44,7 +52,8 @@ class WorkerMutantsTest {
     void detects(WorkerMutants.Case each, @TempDir Path directory) throws Exception {
         each.mutant().compile(directory);
         Optional<Detection> caught = Detection.find(directory, WorkerRun.class, each.rule(), each.seed(), SEEDS);
-        System.out.printf("mutant %-85s %s%n", each, caught.map(by -> "seed " + by.seed()).orElse("SURVIVES"));
+        System.out.printf(
+                "mutant %-85s %s%n", each, caught.map(by -> "seed " + by.seed()).orElse("SURVIVES"));
         assertThat(caught).as("%s", each).isPresent();
     }
 }
