@@ -139,7 +139,8 @@ final class CoreMonitor {
                 batches.failed(ledger.of(failed.unsettled()));
                 starts.banPrefetch(new WorkerLedger.Ban("[W7]", "a batch has failed"));
             }
-            case WorkerEvent.Settled settled -> settlements.settled(ledger.of(settled.agent()), ledger.of(settled.elements()), settled.outcome());
+            case WorkerEvent.Settled settled ->
+                settlements.settled(ledger.of(settled.agent()), ledger.of(settled.elements()), settled.outcome());
             case WorkerEvent.StepEnded ended -> settlements.stepEnded(ledger.of(ended.element()), ended.verdict());
             case WorkerEvent.Released(Element element, Outcome outcome) -> {
                 if (!outcome.isTransient()) {
@@ -163,7 +164,9 @@ final class CoreMonitor {
 
     private void received(WorkerEvent.Received event, long now) {
         WorkerLedger.AgentView agent = ledger.of(event.agent());
-        List<HeldElement> elements = event.elements().stream().map(element -> ledger.add(element, agent, now)).toList();
+        List<HeldElement> elements = event.elements().stream()
+                .map(element -> ledger.add(element, agent, now))
+                .toList();
         if (!elements.isEmpty()) {
             starts.received(elements);
             batches.received(elements, event.traits());

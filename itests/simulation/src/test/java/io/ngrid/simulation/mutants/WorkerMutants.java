@@ -166,10 +166,16 @@ final class WorkerMutants {
                     "Batches",
                     "now - batch.lastArrivalNanos >= MAX_STALL_NANOS",
                     "true"),
-            of("W9a", 34, "a hold keeps the waiting elements of its key", "Receives", "leases.dropKey(hold.key());", ""),
+            of(
+                    "W9a",
+                    34,
+                    "a hold keeps the waiting elements of its key",
+                    "Receives",
+                    "leases.dropKey(hold.key());",
+                    ""),
             of(
                     "W9b",
-                    1,
+                    79,
                     "a hold ignores the receives in flight",
                     "Receives",
                     " || isHeld(element, pendingHolds, now) || isHeld(element, request.holds, now)",
