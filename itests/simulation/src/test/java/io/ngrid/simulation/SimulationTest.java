@@ -100,11 +100,29 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
-    void seedsWithWorkersPassAndReachEveryCase() {
-        assertReached(
-                EnumSet.range(CoordinationCase.JOINED_STEP_DONE, CoordinationCase.ACKS_SEPARATED_AFTER_ERROR),
-                Plan.LAST_SEED_WITHOUT_WORKERS + 2,
-                Plan.LAST_SEED_WITHOUT_WORKERS + 60);
+    void seedsWithWorkersPassAndReachTheirCommonCases() {
+        Set<CoordinationCase> cases =
+                EnumSet.range(CoordinationCase.JOINED_STEP_DONE, CoordinationCase.ACKS_SEPARATED_AFTER_ERROR);
+        cases.removeAll(rareWorkerCases());
+        assertReached(cases, Plan.LAST_SEED_WITHOUT_WORKERS + 2, Plan.LAST_SEED_WITHOUT_WORKERS + 60);
+    }
+
+    @Test
+    @Tag("slow")
+    void runsOfWorkersAloneReachTheirRareCases() {
+        Set<CoordinationCase> missing = rareWorkerCases();
+        for (long seed = 4; seed <= 400 && !missing.isEmpty(); seed += 4) { // these have three nodes
+            missing.removeAll(WorkerRun.run(seed));
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    /** A run with all workloads reaches each of these in fewer than one of ten seeds. */
+    private static Set<CoordinationCase> rareWorkerCases() {
+        return EnumSet.of(
+                CoordinationCase.STEPS_PIPELINED_ACROSS_FAILOVER,
+                CoordinationCase.STEP_UNANSWERED_BUT_APPLIED,
+                CoordinationCase.ACKS_SEPARATED_AFTER_STALE);
     }
 
     private static EnumSet<CoordinationCase> handleCases() {

@@ -4,6 +4,7 @@ import static io.ngrid.simulation.WorkerProfile.millis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 
@@ -23,14 +24,15 @@ public final class WorkerRun implements LongFunction<String> {
     @Override
     public String apply(long seed) {
         try {
-            run(seed);
+            var _ = run(seed);
             return "";
         } catch (Violation e) {
             return e.rule() + " " + e.getMessage();
         }
     }
 
-    private static void run(long seed) {
+    /** Returns the cases that the seed has reached. */
+    static Set<CoordinationCase> run(long seed) {
         Plan plan = Plan.of(seed, Options.any());
         int nodes = seed % 4 == 0 ? 3 : 1;
         SimulatedCluster cluster = new SimulatedCluster(
@@ -58,6 +60,7 @@ public final class WorkerRun implements LongFunction<String> {
         }
         workload.stop();
         cluster.time().runUntil(() -> workload.pending() == 0, 30 * SECOND);
+        return cluster.monitor().coordinationCases;
     }
 
     /** The loss of two nodes makes the calls of the third one fail. */

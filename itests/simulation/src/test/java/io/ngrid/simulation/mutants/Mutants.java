@@ -89,7 +89,7 @@ public final class Mutants {
             Map.entry("216", 3_000_018L),
             Map.entry("217", 3_000_018L),
             Map.entry("290", 11_000_010L),
-            Map.entry("291", 11_000_009L),
+            Map.entry("291", 11_000_025L),
             Map.entry("292", 11_000_002L),
             Map.entry("293", 11_000_010L),
             Map.entry("294", 11_000_002L),
