@@ -45,9 +45,9 @@ record EffectLoop<E>(
                             thread.thread().getName(),
                             Printable.trace(logged));
                 }
-                SharedCore.Event result = SharedCore.Event.NONE;
-                while (result != null) {
-                    result = execute(thread, core.next(thread, result), waiter);
+                Effect effect = core.next(thread, SharedCore.Event.NONE);
+                while (effect != null) {
+                    effect = step(thread, effect, waiter);
                 }
                 return;
             } catch (Throwable e) {
@@ -56,6 +56,12 @@ record EffectLoop<E>(
                 core.failed(thread);
             }
         }
+    }
+
+    /** A separate method, so that a result does not keep its elements on the heap during the next wait. Returns null if the loop must end. */
+    private @Nullable Effect step(ConsumerThread thread, Effect effect, Waiter waiter) throws InterruptedException {
+        SharedCore.Event result = execute(thread, effect, waiter);
+        return result == null ? null : core.next(thread, result);
     }
 
     /** Returns the event that reports the result, or null if the loop must end. */
