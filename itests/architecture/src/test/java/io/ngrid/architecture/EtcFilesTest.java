@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.Permission;
+import io.ngrid.amqp.settings.AmqpOption;
+import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.QueueSettings;
@@ -308,7 +310,11 @@ class EtcFilesTest {
         if (role.matches()) {
             return config.patterns(role.group(1), Permission.SEND);
         }
-        Object value = key.equals("realm") ? call(config.authenticator(), key) : call(config, camelCase(key));
+        if (key.equals("realm")) {
+            return call(config.authenticator(), key);
+        }
+        String constant = key.toUpperCase(Locale.ROOT).replace('.', '_');
+        Object value = config.get((AmqpOption<?>) AmqpSettings.class.getField(constant).get(null));
         return value instanceof Optional<?> optional ? optional.orElse(null) : value;
     }
 
