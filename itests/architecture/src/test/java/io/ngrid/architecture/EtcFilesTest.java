@@ -314,7 +314,8 @@ class EtcFilesTest {
             return call(config.authenticator(), key);
         }
         String constant = key.toUpperCase(Locale.ROOT).replace('.', '_');
-        Object value = config.get((AmqpOption<?>) AmqpSettings.class.getField(constant).get(null));
+        Object value =
+                config.get((AmqpOption<?>) AmqpSettings.class.getField(constant).get(null));
         return value instanceof Optional<?> optional ? optional.orElse(null) : value;
     }
 
