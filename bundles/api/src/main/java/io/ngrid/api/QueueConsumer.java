@@ -1,6 +1,6 @@
 package io.ngrid.api;
 
-import io.ngrid.api.consumer.Consumption;
+import io.ngrid.api.provider.WorkerProvider;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -15,6 +15,10 @@ public interface QueueConsumer extends AutoCloseable {
     /**
      * Starts a consumer.
      *
+     * <p>The queue can be the application's own wrapper. If that also wraps the deliveries, the consumer knows only what
+     * {@link Delivery} shows: it starts every element whose lease {@linkplain Delivery#isHeld holds}, even if that has expired or
+     * its queue is paused, and it disregards {@code max.deliveries} and the queue's limits when it forms a batch.
+     *
      * @param queue the queue to consume
      * @param settings the settings of the consumer
      * @param listener the listener, which is called on threads named {@code ngrid-consumer-QUEUE-NUMBER}; the advice of a Spring proxy applies
@@ -24,7 +28,10 @@ public interface QueueConsumer extends AutoCloseable {
      */
     static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
-        return Consumption.start(queue, settings, listener);
+        return WorkerProvider.find()
+                .orElseThrow(() -> new IllegalStateException("cannot start a worker without NGrid's runtime;"
+                        + " add the dependency io.ngrid:ngrid, or in Karaf install the feature ngrid"))
+                .start(queue, settings, listener);
     }
 
     /**

@@ -46,6 +46,14 @@ class ArchitectureRulesTest {
                 .allSatisfy(violation -> assertThat(violation).contains(PLANTED_BASE + "." + module));
     }
 
+    /** Most examples are separate projects, whose classes the other rules do not see. */
+    @Test
+    void noExampleUsesTheRuntime() {
+        assertThat(Manual.files("bundles/examples/.*\\.(java|xml|bnd|bndrun)"))
+                .isNotEmpty()
+                .noneMatch(file -> Manual.read(file).matches("(?s).*ngrid[.-]runtime.*"));
+    }
+
     @ParameterizedTest
     @MethodSource("cores")
     void coreDependsOnlyOnApiAndSpi(String core) {
@@ -125,6 +133,11 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void theWorkersCoreIsPure() {
+        RULES.purity("runtime.worker.core").check(BUNDLES);
+    }
+
+    @Test
     void stateMachinesArePure() {
         RULES.stateMachinePurity().check(BUNDLES);
         RULES.heldEntryPurity().check(BUNDLES);
@@ -155,6 +168,34 @@ class ArchitectureRulesTest {
                         violation -> assertThat(violation).contains("ExposedQueue.index()"),
                         violation -> assertThat(violation).contains("ExposedQueue.times"),
                         violation -> assertThat(violation).contains("ExposedQueue$Log", "Iterable"));
+    }
+
+    @Test
+    void onlyTheStateMachineChangesQueues() {
+        RULES.readOnlyQueues().check(BUNDLES);
+    }
+
+    @Test
+    void detectsQueueStateOutsideTheStateMachine() {
+        assertThat(violations(PLANTED_RULES.readOnlyQueues(), PLANTED))
+                .singleElement()
+                .asString()
+                .contains("QueueWriter");
+    }
+
+    @Test
+    void sealedTypesAreDispatchedExhaustively() {
+        RULES.exhaustiveDispatch().check(BUNDLES);
+    }
+
+    @Test
+    void detectsDispatchThatWouldIgnoreANewSubtype() {
+        assertThat(violations(PLANTED_RULES.exhaustiveDispatch(), PLANTED))
+                .satisfiesExactlyInAnyOrder(
+                        violation -> assertThat(violation).contains("Shapes.byChain has a chain"),
+                        violation -> assertThat(violation).contains("Shapes.byDefault has a switch with a default"),
+                        violation ->
+                                assertThat(violation).contains("Shapes.byTotalPattern has a switch with a default"));
     }
 
     @Test

@@ -13,16 +13,16 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueElement;
-import io.ngrid.api.consumer.BundleAware;
 import io.ngrid.management.jmx.NodeMBeans;
 import io.ngrid.management.service.FastMonitoring;
 import io.ngrid.management.service.ManagementService;
 import io.ngrid.metrics.Scrape;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.runtime.BundleAware;
 import io.ngrid.spi.admin.Finding;
 import io.ngrid.spi.admin.Monitoring;
-import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
 import io.ngrid.testkit.Timeouts;
@@ -57,7 +57,7 @@ class LimitOperationsTest {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private NGridNode node;
-    private NodeView view;
+    private NodeAdmin view;
     private ManagementService management;
     private Monitoring monitoring;
 
@@ -74,7 +74,7 @@ class LimitOperationsTest {
                 .dataDirectory(directory.resolve(data))
                 .build());
         opened.push(node);
-        view = (NodeView) node;
+        view = (NodeAdmin) node;
         management = new ManagementService(view);
         opened.push(management);
         monitoring = FastMonitoring.of(view);

@@ -9,7 +9,8 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Result.Verdict;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.Deduplication;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
@@ -115,9 +116,11 @@ final class KeyMonitor {
 
     private void succeeded(Action action) {
         if (action instanceof DeliveryAction.Nack nack) {
-            notBefore.put(nack.delivery().sequence(), time + nack.delayNanos());
-            attempts.merge(nack.delivery().sequence(), nack.counted() ? 0 : -1, Integer::sum);
-            yieldToEarlier(nack.delivery().sequence());
+            returned(nack.delivery().sequence(), nack.delayNanos(), nack.counted());
+        } else if (action instanceof DeliveryAction.Release release) {
+            returned(release.delivery().sequence(), release.delayNanos(), false);
+        } else if (action instanceof DeliveryAction.Extend extend) {
+            notBefore.merge(extend.delivery().sequence(), time + extend.leaseNanos(), Math::max);
         } else if (action instanceof DeliveryAction.Settling settling) { // an ack or a rejection
             remove(settling.delivery().sequence());
         } else if (action instanceof ElementAction.Cancel cancel) {
@@ -125,6 +128,12 @@ final class KeyMonitor {
         } else if (action instanceof DeliveryAction.AddDeadLetters letters) { // from an abandoned poll
             last += letters.bodies().size();
         }
+    }
+
+    private void returned(long sequence, long delayNanos, boolean counted) {
+        notBefore.put(sequence, time + delayNanos);
+        attempts.merge(sequence, counted ? 0 : -1, Integer::sum);
+        yieldToEarlier(sequence);
     }
 
     /** Returns the sequence that the result must have. */
@@ -205,7 +214,7 @@ final class KeyMonitor {
 
     /** Checks that no element or deduplication key is lost, and that no key waits without a reason. */
     void afterApply(GridState state) {
-        QueueState queue = state.queues().get(QUEUE).getOrNull();
+        ReadOnlyQueue queue = state.queues().get(QUEUE).getOrNull();
         if (queue == null) {
             return;
         }
@@ -214,7 +223,7 @@ final class KeyMonitor {
                 "[Q27]",
                 () -> QUEUE + " has " + queue.totalSize() + " elements, expected " + notBefore.keySet());
         remembered.forEach((key, known) -> monitor.require(
-                time >= known.until || queue.hasDedupKey(key),
+                time >= known.until || Deduplication.remembers(queue, key),
                 "[Q26]",
                 () -> "key " + key + " is forgotten at " + time + ", but is " + known));
         keys.forEach((name, key) -> {

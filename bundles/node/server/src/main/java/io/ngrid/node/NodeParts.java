@@ -3,7 +3,6 @@ package io.ngrid.node;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeClosedException;
-import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.SavedContent;
 import io.ngrid.node.backup.ScheduledBackups;
@@ -22,6 +21,7 @@ import io.ngrid.node.management.ManagementAgent;
 import io.ngrid.node.schedule.MedianClock;
 import io.ngrid.node.schedule.ScheduleStore;
 import io.ngrid.node.schedule.Scheduler;
+import io.ngrid.runtime.worker.Workers;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.held.HeldEntries;
@@ -188,7 +188,7 @@ final class NodeParts implements ScheduledBackups.Host {
                 queue -> management.consumers.of(queue, bundle, System::nanoTime));
     }
 
-    /** See {@link io.ngrid.spi.admin.ManagedNode#attach}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#attach}. */
     boolean attach(Runnable action) {
         Runnable attached = onClose.compareAndExchange(null, action);
         if (CLOSED.equals(attached)) {

@@ -6,12 +6,6 @@ import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.consumer.BundleAware;
-import io.ngrid.api.consumer.BundleWrites;
-import io.ngrid.api.consumer.ContainerProblem;
-import io.ngrid.api.consumer.EntryLeases;
-import io.ngrid.api.consumer.SettingsDeclaration;
-import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.GridClient;
@@ -26,12 +20,16 @@ import io.ngrid.node.state.ElementStamps;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.runtime.BundleAware;
+import io.ngrid.runtime.BundleWrites;
+import io.ngrid.runtime.ContainerProblem;
+import io.ngrid.runtime.EntryLeases;
+import io.ngrid.runtime.SettingsDeclaration;
+import io.ngrid.runtime.worker.Workers;
 import io.ngrid.spi.admin.KeyBacklogs;
-import io.ngrid.spi.admin.KeyHost;
 import io.ngrid.spi.admin.KeyWaits;
-import io.ngrid.spi.admin.ManagedNode;
-import io.ngrid.spi.finding.ConditionHost;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.Actor;
@@ -46,7 +44,6 @@ import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.LockView;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Schedules;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
@@ -70,15 +67,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node with its administrative interface. */
-final class RunningNode extends NodeHandle
-        implements NodeView,
-                ListenerHost,
-                BundleAware,
-                ConditionHost,
-                KeyHost,
-                ManagedNode,
-                Scheduler.Host,
-                Schedules.Host {
+final class RunningNode extends NodeHandle implements NodeAdmin, ListenerHost, BundleAware, Scheduler.Host {
     /** Maximum time that {@link #statusNow} waits for an up-to-date status. */
     private static final long STATUS_TIMEOUT_NANOS = 1_000_000_000L;
 
@@ -217,7 +206,7 @@ final class RunningNode extends NodeHandle
     @Override
     public List<ElementStore.Stamped> damagedElements(String queue) {
         GridState state = applied();
-        QueueState found = state.queue(queue);
+        ReadOnlyQueue found = state.queue(queue);
         if (found == null) {
             return List.of();
         }
@@ -227,7 +216,7 @@ final class RunningNode extends NodeHandle
                 .toList();
     }
 
-    private static Stream<ElementStore.Stamped> damaged(QueueState queue) {
+    private static Stream<ElementStore.Stamped> damaged(ReadOnlyQueue queue) {
         return LongStream.iterate(
                         queue.damagedFrom(0), next -> next != Long.MAX_VALUE, next -> queue.damagedFrom(next + 1))
                 .mapToObj(sequence -> new ElementStore.Stamped(sequence, ElementStamps.of(queue.record(sequence))));
@@ -417,7 +406,7 @@ final class RunningNode extends NodeHandle
 
     @Override
     public Optional<String> describeElement(String queue, byte[] body) {
-        QueueState found = applied().queue(queue);
+        ReadOnlyQueue found = applied().queue(queue);
         if (found == null) {
             return Optional.empty();
         }

@@ -7,9 +7,16 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeclarationAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.LockAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.selector.Condition;
 import io.ngrid.spi.selector.SelectorCache;
@@ -88,7 +95,7 @@ public final class PublicationSelectors {
         }
         String text = Objects.requireNonNull(selector(queue));
         GridState state = client.state();
-        QueueState stored = state == null ? null : state.queue(queue.name());
+        ReadOnlyQueue stored = state == null ? null : state.queue(queue.name());
         if (stored != null && text.equals(selector(stored.settings()))) {
             var _ = condition(queue);
             return;
@@ -201,18 +208,22 @@ public final class PublicationSelectors {
     }
 
     private static @Nullable QueueSettings withSelector(Action action) {
-        QueueSettings queue = null;
-        if (action instanceof CatalogAction.DefineQueue define) {
-            queue = define.settings();
-        } else if (action instanceof CatalogAction.CreateQueue create) {
-            queue = create.settings();
-        } else if (action instanceof CatalogAction.CreateSubscription create) {
-            queue = create.settings();
-        } else if (action instanceof DeclarationAction.DeclareQueue declare) {
-            queue = declare.settings();
-        } else if (action instanceof CatalogAction.CreateTemporary create) {
-            queue = create.settings();
-        }
+        QueueSettings queue = switch (action) {
+            case CatalogAction.DefineQueue define -> define.settings();
+            case CatalogAction.CreateQueue create -> create.settings();
+            case CatalogAction.CreateSubscription create -> create.settings();
+            case CatalogAction.CreateTemporary create -> create.settings();
+            case DeclarationAction.DeclareQueue declare -> declare.settings();
+            case DeliveryAction _,
+                    QueueAction _,
+                    CompositeAction _,
+                    MapAction _,
+                    LockAction _,
+                    ElementAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> null;
+        };
         return queue != null && selector(queue) != null ? queue : null;
     }
 

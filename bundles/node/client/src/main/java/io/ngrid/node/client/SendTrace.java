@@ -1,11 +1,11 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.consumer.TraceHook;
-import io.ngrid.api.consumer.Tracing;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
+import io.ngrid.runtime.TraceHook;
+import io.ngrid.runtime.Tracing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +24,11 @@ public final class SendTrace {
     @FunctionalInterface
     public interface Write<X extends Exception> {
         WriteResult apply(Action action) throws X;
+    }
+
+    @FunctionalInterface
+    private interface Call<T, X extends Exception> {
+        T get() throws X;
     }
 
     private final GridClient client;
@@ -54,25 +59,24 @@ public final class SendTrace {
 
     /** Writes the action with the headers, and ends the spans. */
     public <X extends Exception> WriteResult run(Action action, Write<X> write) throws X {
-        return ending(action, plain -> write.apply(addTo(plain)));
+        return ending(() -> write.apply(addTo(action)));
     }
 
     /** Starts a write with the headers. The result blocks for its response, and ends the spans. */
     Supplier<WriteResult> start(Action action, Function<Action, Supplier<WriteResult>> write) {
-        try {
-            Supplier<WriteResult> response = write.apply(addTo(action));
-            return () -> ending(action, sent -> response.get());
-        } catch (RuntimeException | Error e) {
-            end(e, null);
-            throw e;
-        }
+        Supplier<WriteResult> response = endingOnFailure(() -> write.apply(addTo(action)));
+        return () -> ending(response::get);
     }
 
-    private <X extends Exception> WriteResult ending(Action action, Write<X> write) throws X {
+    private <X extends Exception> WriteResult ending(Call<WriteResult, X> write) throws X {
+        WriteResult response = endingOnFailure(write);
+        end(null, errorOf(response.result()));
+        return response;
+    }
+
+    private <T, X extends Exception> T endingOnFailure(Call<T, X> call) throws X {
         try {
-            WriteResult response = write.apply(action);
-            end(null, errorOf(response.result()));
-            return response;
+            return call.get();
         } catch (Throwable e) {
             end(e, null);
             throw e;
@@ -81,13 +85,7 @@ public final class SendTrace {
 
     /** Starts a write that uses {@link #addTo} and {@link #endingBefore}, and ends the spans if it fails. */
     public <T> CompletableFuture<T> runAsync(Supplier<CompletableFuture<T>> write) {
-        CompletableFuture<T> future;
-        try {
-            future = write.get();
-        } catch (RuntimeException | Error e) {
-            end(e, null);
-            throw e;
-        }
+        CompletableFuture<T> future = endingOnFailure(write::get);
         var _ = future.whenComplete((value, failure) -> end(failure, null));
         return future;
     }
@@ -114,14 +112,22 @@ public final class SendTrace {
 
     /** A duplicate is no error, because the element that the caller wanted to send exists. */
     private static @Nullable String errorOf(Result result) {
-        if (result instanceof Result.Failed failed) {
-            return code(failed.reason());
-        } else if (result instanceof Result.Step step) {
-            Result.Verdict verdict = step.verdict();
-            return verdict == Result.Verdict.DONE || verdict == Result.Verdict.DUPLICATE ? null : code(verdict);
-        }
-        boolean full = result instanceof Result.OfferedEach each ? each.offers().isEmpty() : result.isNoOp();
-        return full ? code(Result.Verdict.FULL) : null;
+        return switch (result) {
+            case Result.Failed failed -> code(failed.reason());
+            case Result.Step(Result.Verdict verdict, int _) ->
+                verdict == Result.Verdict.DONE || verdict == Result.Verdict.DUPLICATE ? null : code(verdict);
+            case Result.OfferedEach each -> each.offers().isEmpty() ? code(Result.Verdict.FULL) : null;
+            case Result.Flag _, Result.Offered _, Result.Polled _, Result.Received _ ->
+                result.isNoOp() ? code(Result.Verdict.FULL) : null;
+            case Result.Done _,
+                    Result.MapCreated _,
+                    Result.Declared _,
+                    Result.Count _,
+                    Result.Touched _,
+                    Result.Locked _,
+                    Result.Redriven _,
+                    Result.Previous _ -> null;
+        };
     }
 
     private static String code(Enum<?> constant) {

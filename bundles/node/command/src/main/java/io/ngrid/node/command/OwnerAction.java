@@ -1,8 +1,8 @@
 package io.ngrid.node.command;
 
-import io.ngrid.api.consumer.EntryLeases.Owner;
-import io.ngrid.api.consumer.EntryLeases.Renewal;
 import io.ngrid.node.command.ActionCodec.Opcode;
+import io.ngrid.runtime.EntryLeases.Owner;
+import io.ngrid.runtime.EntryLeases.Renewal;
 import java.util.List;
 import java.util.UUID;
 
@@ -35,11 +35,6 @@ public sealed interface OwnerAction extends MapAction {
         public void encodeFields(ByteWriter out) {
             put.encodeFields(out);
             write(out, owner);
-        }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.owners().execute(this);
         }
     }
 
@@ -81,11 +76,6 @@ public sealed interface OwnerAction extends MapAction {
                 MapAction.Touch.write(out, renewal.entries());
             }
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.owners().execute(this);
-        }
     }
 
     /** Ends an owner. The entries that exceed one step are removed by the following log entries. Returns {@link Result.Done}. */
@@ -110,11 +100,6 @@ public sealed interface OwnerAction extends MapAction {
             out.string(map);
             out.uuid(owner);
         }
-
-        @Override
-        public Result execute(Executor executor) {
-            return executor.owners().execute(this);
-        }
     }
 
     private static void write(ByteWriter out, Owner owner) {
@@ -126,14 +111,5 @@ public sealed interface OwnerAction extends MapAction {
     /** The decoder of an owner. */
     static Owner readOwner(ByteReader in) {
         return new Owner(in.uuid(), in.string(), in.varint());
-    }
-
-    /** Implemented by the state machine. */
-    interface Handler {
-        Result execute(OwnerAction.Hold action);
-
-        Result execute(Renew action);
-
-        Result execute(Release action);
     }
 }

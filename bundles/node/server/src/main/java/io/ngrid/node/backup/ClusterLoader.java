@@ -4,7 +4,6 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.consumer.Outboxes;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeclarationAction;
@@ -24,15 +23,13 @@ import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueBudget;
 import io.ngrid.node.state.SavedItems;
-import io.ngrid.node.state.ScheduleMap;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.DeadLetterNames;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
-import io.ngrid.spi.gateway.GatewayNode;
+import io.ngrid.spi.admin.InternalMaps;
 import io.ngrid.spi.settings.Settings;
-import io.ngrid.spi.view.Schedules;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,7 +154,7 @@ final class ClusterLoader implements ContentSink {
         name = owner(saved.name());
         onlyDeadLetters = !name.equals(saved.name());
         savedTtl = saved.deliveries().elementTtl();
-        QueueState existing = catalog.state().queue(name);
+        ReadOnlyQueue existing = catalog.state().queue(name);
         if (onlyDeadLetters) {
             QueueSettings current = existing == null ? QueueSettings.of(name, saved.codec()) : existing.settings();
             // Below feature level 4, dead letters of every codec were kept in a queue of codec bytes.
@@ -183,14 +180,14 @@ final class ClusterLoader implements ContentSink {
 
     /** Exports without a header, and backups below feature level 4, contain dead letters as a separate queue. */
     private String owner(String queue) {
-        QueueState existing = catalog.state().queue(queue);
+        ReadOnlyQueue existing = catalog.state().queue(queue);
         if (existing != null) {
             return Objects.requireNonNullElse(existing.origin(), queue);
         }
         return DeadLetterNames.origin(queue);
     }
 
-    private QueueState currentQueue() {
+    private ReadOnlyQueue currentQueue() {
         return catalog.state().queues().get(name).get();
     }
 
@@ -255,21 +252,10 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void map(Map next) {
-        if (ScheduleMap.isInternal(next.settings().name(), before.level())) {
-            throw new IllegalArgumentException(
-                    "map " + Schedules.MAP
-                            + " records which occurrences of schedules were offered, so loading it could repeat them: load it into another name");
-        }
-        if (next.settings().name().equals(GatewayNode.CLAIMS)) {
-            throw new IllegalArgumentException(
-                    "map " + GatewayNode.CLAIMS
-                            + " records the connected clients, so loading it could give one client ID to two: load it into another name");
-        }
-        if (next.settings().name().equals(Outboxes.MAP)) {
-            throw new IllegalArgumentException(
-                    "map " + Outboxes.MAP
-                            + " records the rows that each outbox has sent last, so loading it could repeat them: load it into another name");
-        }
+        InternalMaps.protection(next.settings().name()).ifPresent(protection -> {
+            throw new IllegalArgumentException("map " + next.settings().name() + " " + protection.against("loading")
+                    + ": load it into another name");
+        });
         begin("map " + next.settings().name(), next.entries());
         name = next.settings().name();
         onlyDeadLetters = false;
@@ -348,7 +334,7 @@ final class ClusterLoader implements ContentSink {
     private void requireEmpty(String queue) {
         requireEmpty(
                 "queue " + queue,
-                before.queues().get(queue).map(QueueState::totalSize).getOrElse(0L),
+                before.queues().get(queue).map(ReadOnlyQueue::totalSize).getOrElse(0L),
                 "ngrid:queue-purge " + queue);
     }
 

@@ -8,6 +8,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.schedule.Scheduler;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.Actor;
@@ -17,7 +18,6 @@ import io.ngrid.spi.view.Holder;
 import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.NodeReport;
 import io.ngrid.spi.view.NodeStatus;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.OverdueSingleton;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,13 +129,13 @@ public final class ManagementAgent implements AutoCloseable {
         }
     }
 
-    /** See {@link io.ngrid.spi.finding.ConditionHost#conditions}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#conditions}. */
     public Map<String, List<NodeCondition>> conditions() {
         return reports.values().stream()
                 .collect(Collectors.toMap(received -> received.report().node(), Received::conditions));
     }
 
-    /** See {@link NodeView#reports}. */
+    /** See {@link NodeAdmin#reports}. */
     public List<NodeReport> reports() {
         long now = System.nanoTime();
         return reports.values().stream()
@@ -159,7 +159,7 @@ public final class ManagementAgent implements AutoCloseable {
                         .map(ConsumerReport::bundle));
     }
 
-    /** See {@link NodeView#holders}. */
+    /** See {@link NodeAdmin#holders}. */
     public Map<Long, Holder> holders(String node, String queue, List<Long> sequences) {
         if (node.equals(config.nodeId().value())) {
             return consumers.holders(queue, sequences, System.nanoTime());
@@ -171,12 +171,12 @@ public final class ManagementAgent implements AutoCloseable {
                 .orElse(Map.of());
     }
 
-    /** See {@link NodeView#answerPeers}. */
+    /** See {@link NodeAdmin#answerPeers}. */
     public void answerPeers(UnaryOperator<String> source) {
         answers = source;
     }
 
-    /** See {@link NodeView#askPeer}. */
+    /** See {@link NodeAdmin#askPeer}. */
     public CompletableFuture<String> askPeer(NodeId peer, String question) {
         if (status().peers().stream().noneMatch(each -> each.node().equals(peer) && each.connected())) {
             return CompletableFuture.failedFuture(new NotExecutedException("it is unreachable"));
@@ -208,32 +208,28 @@ public final class ManagementAgent implements AutoCloseable {
     }
 
     private void received(NodeId from, Notice notice) {
-        if (notice instanceof Notice.Report report && report.report().node().equals(from.value())) {
+        switch (notice) {
+            case Notice.Report report -> onReport(from, report);
+            case Notice.Clock clock -> scheduler.clock().received(from, clock.epochMillis());
+            case Notice.RunningSchedules running -> scheduler.peers().received(from.value(), running.report());
+            case Notice.Events more -> auditTrail.merge(more.entries());
+            case Notice.CopyQuery query -> copyQueries.received(from, query);
+            case Notice.CopyVerified answer -> keptFiles.received(from, answer);
+            case Notice.Call call -> leader.received(from, call);
+            case Notice.Reply reply -> leader.received(reply);
+            case Notice.HolderQuery query -> peers.received(from, query);
+            case Notice.Holders reply -> peers.replied(reply.id(), reply);
+            case Notice.Question question ->
+                sender.send(from, new Notice.Answer(question.id(), answers.apply(question.text())));
+            case Notice.Answer reply -> peers.replied(reply.id(), reply);
+        }
+    }
+
+    private void onReport(NodeId from, Notice.Report report) {
+        if (report.report().node().equals(from.value())) {
             long now = System.nanoTime();
             reports.put(from, new Received(report.report(), report.conditions(), now));
             auditTrail.compare(from, report.digest(), now);
-        } else if (notice instanceof Notice.Clock clock) {
-            scheduler.clock().received(from, clock.epochMillis());
-        } else if (notice instanceof Notice.RunningSchedules running) {
-            scheduler.peers().received(from.value(), running.report());
-        } else if (notice instanceof Notice.Events more) {
-            auditTrail.merge(more.entries());
-        } else if (notice instanceof Notice.CopyQuery query) {
-            copyQueries.received(from, query);
-        } else if (notice instanceof Notice.CopyVerified answer) {
-            keptFiles.received(from, answer);
-        } else if (notice instanceof Notice.Call call) {
-            leader.received(from, call);
-        } else if (notice instanceof Notice.Reply reply) {
-            leader.received(reply);
-        } else if (notice instanceof Notice.HolderQuery query) {
-            peers.received(from, query);
-        } else if (notice instanceof Notice.Holders reply) {
-            peers.replied(reply.id(), reply);
-        } else if (notice instanceof Notice.Question question) {
-            sender.send(from, new Notice.Answer(question.id(), answers.apply(question.text())));
-        } else if (notice instanceof Notice.Answer reply) {
-            peers.replied(reply.id(), reply);
         }
     }
 

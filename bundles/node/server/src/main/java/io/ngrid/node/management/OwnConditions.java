@@ -1,7 +1,7 @@
 package io.ngrid.node.management;
 
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.ContainerProblem;
+import io.ngrid.runtime.ContainerProblem;
 import io.ngrid.spi.finding.NodeCondition;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.Comparator;
@@ -36,12 +36,12 @@ public final class OwnConditions {
         sources.add(source);
     }
 
-    /** See {@link io.ngrid.api.consumer.BundleAware#reportProblems}. */
+    /** See {@link io.ngrid.runtime.BundleAware#reportProblems}. */
     public void setContainer(Supplier<List<ContainerProblem>> problems) {
         container = problems;
     }
 
-    /** See {@link io.ngrid.spi.finding.ConditionHost#reportConditions}. */
+    /** See {@link io.ngrid.spi.admin.NodeAdmin#reportConditions}. */
     public void setManagement(Supplier<List<NodeCondition>> conditions) {
         management = conditions;
     }

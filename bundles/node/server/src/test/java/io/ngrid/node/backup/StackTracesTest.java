@@ -12,17 +12,18 @@ import io.ngrid.api.ElementState;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.consumer.FailureReason;
-import io.ngrid.api.consumer.StackTraceText;
-import io.ngrid.api.consumer.WorkerDelivery;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.FailureText;
 import io.ngrid.node.state.checkpoint.StateCodec;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
+import io.ngrid.runtime.FailureReason;
+import io.ngrid.runtime.StackTraceText;
+import io.ngrid.runtime.WorkerDelivery;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.SavedState;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
@@ -75,11 +76,11 @@ class StackTracesTest {
     }
 
     private static String trace(NGridNode node, String queue, long sequence) {
-        return ((NodeView) node).stackTrace(queue, sequence);
+        return ((NodeAdmin) node).stackTrace(queue, sequence);
     }
 
     private Path backUp(NGridNode node, String name) {
-        ((NodeView) node).backup(directory.resolve(name), line -> {});
+        ((NodeAdmin) node).backup(directory.resolve(name), line -> {});
         return directory.resolve(name);
     }
 
@@ -113,10 +114,10 @@ class StackTracesTest {
         try (NGridNode node = start("restored")) {
             assertKept(node);
             node.deleteQueue("q", true);
-            ((NodeView) node).restore(backup, Selection.ALL, false, line -> {});
+            ((NodeAdmin) node).restore(backup, Selection.ALL, false, line -> {});
             assertKept(node);
             node.deleteQueue("q", true);
-            ((NodeView) node).importLines(export, false, line -> {});
+            ((NodeAdmin) node).importLines(export, false, line -> {});
             assertKept(node);
         }
     }
@@ -171,7 +172,7 @@ class StackTracesTest {
                                 + "','stackTrace':'" + LARGEST + "'}\n")
                         .collect(Collectors.joining("", "{'queue':'q','codec':'string','maxDeliveries':1}\n", ""))
                         .replace('\'', '"'));
-        ((NodeView) node).importLines(file, false, line -> {});
+        ((NodeAdmin) node).importLines(file, false, line -> {});
     }
 
     @Test
@@ -205,12 +206,12 @@ class StackTracesTest {
                     .isEqualTo(reasons);
         }
         try (SavedState files = new NqueueStorageFactory().saved(backup, file -> {})) {
-            QueueState letters = Objects.requireNonNull(
+            ReadOnlyQueue letters = Objects.requireNonNull(
                     StateCodec.read(Objects.requireNonNull(files.checkpoint()).state())
                             .queue("q.dlq"));
             for (int window : new int[] {2, count}) {
                 SavedReasons saved = new SavedReasons(
-                        new SavedBodies(files), List.of(letters), letters.nextReason(), e -> {}, window);
+                        new SavedBodies(files), List.of(letters), StoredReasons.nextNumber(letters), e -> {}, window);
                 for (int i = window == 2 ? count - 3 : 1; i <= count; i++) {
                     assertThat(saved.get(letters.lowestSequence() + i - 1, i))
                             .isEqualTo(new FailureText(reasons.get(i - 1), LARGEST));

@@ -11,18 +11,19 @@ import io.ngrid.node.state.PreservedState.Row;
 import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.LastError;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.StoredReasons;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedState;
 import io.ngrid.spi.storage.Seed;
 import io.ngrid.spi.storage.StorageFactory;
-import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.TestCluster;
@@ -115,13 +116,13 @@ class PreservedStateTest {
     void onlineRestoreThroughAFollower() throws IOException {
         Path backup = backUp(source());
         closeAll();
-        List<NodeView> cluster =
-                nodes.start().all().stream().map(NodeView.class::cast).toList();
+        List<NodeAdmin> cluster =
+                nodes.start().all().stream().map(NodeAdmin.class::cast).toList();
         assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
                 .isEqualTo(
                         "loaded: queue keyed = 6, queue keyed.dlq = 1, queue q = 7, queue failed = 1, queue sub = 5, topics = 1, map m = 6, producers = 3; "
                                 + "queue q is paused, as it was saved: resume it with ngrid:queue-resume q");
-        for (NodeView node : cluster) {
+        for (NodeAdmin node : cluster) {
             verify(node, Row::online);
         }
     }
@@ -137,7 +138,7 @@ class PreservedStateTest {
         verify(start("imported", 2), Row::online);
     }
 
-    private NodeView source() {
+    private NodeAdmin source() {
         TestGrid grid = PreservedState.build();
         Member self = new Member(new NodeId("source"), new StorageId(UUID.randomUUID()));
         ClusterId cluster = new ClusterId(UUID.randomUUID());
@@ -184,9 +185,9 @@ class PreservedStateTest {
                                         .get()
                                         .created(),
                                 fromFirst(List.of(TestGrid.bytes("temporary"))),
-                                PreservedState.queue(state).reasonsKey(),
+                                StoredReasons.key(PreservedState.queue(state)),
                                 reasons(grid, PreservedState.queue(state)),
-                                PreservedState.keyed(state).reasonsKey(),
+                                StoredReasons.key(PreservedState.keyed(state)),
                                 reasons(grid, PreservedState.keyed(state)))),
                 new Random(1));
         return start("source", 1);
@@ -196,15 +197,16 @@ class PreservedStateTest {
         return sink -> IntStream.range(0, bodies.size()).forEach(i -> sink.body(i + 1, bodies.get(i)));
     }
 
-    private static Consumer<SavedState.BodySink> reasons(TestGrid grid, QueueState queue) {
-        return sink -> queue.forEachReasonRange(
+    private static Consumer<SavedState.BodySink> reasons(TestGrid grid, ReadOnlyQueue queue) {
+        return sink -> StoredReasons.forEachRange(
+                queue,
                 grid.state.deadLettersOf(queue),
                 (first, last) -> LongStream.rangeClosed(first, last)
-                        .forEach(number -> sink.body(number, grid.bodies.read(queue.reasonsKey(), number))));
+                        .forEach(number -> sink.body(number, grid.bodies.read(StoredReasons.key(queue), number))));
     }
 
-    private NodeView start(String id, int number, int... peers) {
-        return (NodeView) nodes.start(
+    private NodeAdmin start(String id, int number, int... peers) {
+        return (NodeAdmin) nodes.start(
                 number,
                 config -> config.nodeId(id)
                         .insecure(true)
@@ -212,7 +214,7 @@ class PreservedStateTest {
                         .dataDirectory(directory.resolve(id)));
     }
 
-    private static String lastError(NodeView node, long sequence) {
+    private static String lastError(NodeAdmin node, long sequence) {
         QueueSettings settings = node.node().queueSettings("q").orElseThrow().withClasses(List.of());
         return node.managedNode()
                 .queue(settings, Codecs.bytes())
@@ -223,21 +225,21 @@ class PreservedStateTest {
                 .orElse("");
     }
 
-    private Path backUp(NodeView node) {
+    private Path backUp(NodeAdmin node) {
         Path backup = directory.resolve("backup-" + ++backups);
         node.backup(backup, line -> {});
         return backup;
     }
 
     /** A backup is a copy of the node's own checkpoint. */
-    private void verify(NodeView node, Function<Row, Object> expected) throws IOException {
+    private void verify(NodeAdmin node, Function<Row, Object> expected) throws IOException {
         try (SavedState files = storage.saved(backUp(node), file -> {})) {
             GridState state = StateCodec.read(files.checkpoint().state());
             SoftAssertions.assertSoftly(softly -> PreservedState.ROWS.forEach(
                     row -> softly.assertThat(String.valueOf(row.probe().apply(state)))
                             .as(row.covers())
                             .isEqualTo(String.valueOf(expected.apply(row)))));
-            QueueState queue = PreservedState.queue(state);
+            ReadOnlyQueue queue = PreservedState.queue(state);
             List<String> bodies = new ArrayList<>();
             files.bodies(
                     queue.created(),
@@ -250,14 +252,14 @@ class PreservedStateTest {
                     state.deadLettersOf(queue).recordsFrom(0).next().record().reasonNumber();
             List<String> reasons = new ArrayList<>();
             files.bodies(
-                    queue.reasonsKey(),
+                    StoredReasons.key(queue),
                     new TreeMap<>(Map.of(number, number)),
                     (each, body) -> reasons.add(TestGrid.text(body)));
             assertThat(reasons).containsExactly("bad \"IBAN\"\n");
             assertThat(Stream.of("retrying", "retried")
                             .map(element -> lastError(node, PreservedState.sequence(state, element))))
                     .containsExactly("later", LastError.LEASE_ENDED);
-            QueueState keyed = PreservedState.keyed(state);
+            ReadOnlyQueue keyed = PreservedState.keyed(state);
             List<byte[]> wrapped = new ArrayList<>();
             files.bodies(keyed.created(), allSequences(keyed), (sequence, body) -> wrapped.add(body));
             assertThat(wrapped)
@@ -265,13 +267,13 @@ class PreservedStateTest {
                     .containsExactlyElementsOf(PreservedState.KEYED_BODIES);
 
             List<byte[]> published = new ArrayList<>();
-            QueueState subscription = PreservedState.subscription(state);
+            ReadOnlyQueue subscription = PreservedState.subscription(state);
             files.bodies(subscription.created(), allSequences(subscription), (sequence, body) -> published.add(body));
             assertThat(published).containsExactlyElementsOf(PreservedState.PUBLISHED_BODIES);
         }
     }
 
-    private static NavigableMap<Long, Long> allSequences(QueueState queue) {
+    private static NavigableMap<Long, Long> allSequences(ReadOnlyQueue queue) {
         long skipped = PreservedState.skipped(queue);
         return new TreeMap<>(Map.of(skipped + 1, skipped + queue.offered()));
     }

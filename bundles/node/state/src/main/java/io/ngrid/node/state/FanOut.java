@@ -8,7 +8,7 @@ import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
 import io.ngrid.node.command.QueueAction;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -50,12 +50,12 @@ public final class FanOut {
     }
 
     /** Such a queue is emptied when it exceeds a share, so that it never causes a publication to be refused [Q37]. */
-    public static boolean isTemporarySubscription(QueueState queue) {
+    public static boolean isTemporarySubscription(ReadOnlyQueue queue) {
         return queue.isTemporary() && queue.settings().deliveries().topic() != null;
     }
 
     /** Names a queue, subscription or topic in a message. */
-    public static String subject(QueueState queue) {
+    public static String subject(ReadOnlyQueue queue) {
         String topic = queue.settings().deliveries().topic();
         return topic == null
                 ? RejectionMessages.subject(queue.settings().name())
@@ -79,17 +79,19 @@ public final class FanOut {
 
     /** The steps or offers of a composite action, or else the action itself. */
     public static List<? extends Action> parts(Action action) {
-        if (action instanceof CompositeAction.Idempotent once) {
-            return parts(once.action());
+        if (!(action instanceof CompositeAction composite)) {
+            return List.of(action);
         }
-        if (action instanceof CompositeAction.Atomically step) {
-            return step.steps();
-        }
-        return action instanceof CompositeAction.OfferEach each ? each.offers() : List.of(action);
+        return switch (composite) {
+            case CompositeAction.Atomically step -> step.steps();
+            case CompositeAction.Idempotent once -> parts(once.action());
+            case CompositeAction.OfferEach each -> each.offers();
+            case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> List.of(action);
+        };
     }
 
     /** Whether an offer is a publication that enters a subscription. */
-    static boolean reaches(QueueAction.Adding offer, QueueState subscription) {
+    static boolean reaches(QueueAction.Adding offer, ReadOnlyQueue subscription) {
         String topic = subscription.settings().deliveries().topic();
         return topic != null
                 && offer.queue().equals(Names.ofTopic(topic))

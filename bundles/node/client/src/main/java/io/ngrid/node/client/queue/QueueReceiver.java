@@ -6,10 +6,6 @@ import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.Printable;
-import io.ngrid.api.consumer.CodecUnavailableException;
-import io.ngrid.api.consumer.FailureReason;
-import io.ngrid.api.consumer.ForwardingDelivery;
-import io.ngrid.api.consumer.WorkerDelivery;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
 import io.ngrid.node.client.Failures;
@@ -25,7 +21,11 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.runtime.CodecUnavailableException;
+import io.ngrid.runtime.FailureReason;
+import io.ngrid.runtime.ForwardingDelivery;
+import io.ngrid.runtime.WorkerDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -209,7 +209,7 @@ final class QueueReceiver<E> {
             samples.add(new Query.Browse(queue, ready - NEWEST_SAMPLE, NEWEST_SAMPLE));
         }
         GridState state = client.state();
-        QueueState local = state == null ? null : state.queue(queue);
+        ReadOnlyQueue local = state == null ? null : state.queue(queue);
         long newest = local == null ? 0 : Math.max(0, local.tail() - NEWEST_SAMPLE);
         if (local != null && local.usesPriorities()) { // the newest are then not the last in delivery order
             samples.add(new Query.BrowseFrom(queue, newest, NEWEST_SAMPLE));
@@ -395,7 +395,7 @@ final class QueueReceiver<E> {
         DeliveryId id = delivery.id();
         ClusterDelivery<E> original = delivery instanceof ClusterDelivery<E> own ? own : null;
         // After an update of the node bundle, the original has another class loader.
-        LongSupplier remaining = delivery instanceof WorkerDelivery timed ? timed::remainingLeaseNanos : () -> 0;
+        LongSupplier remaining = WorkerDelivery.of(delivery)::remainingLeaseNanos;
         return new ClusterDelivery<>(
                 client,
                 calls.timeoutNanos(),

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.consumer.Standing;
-import io.ngrid.api.consumer.WorkerDelivery;
 import io.ngrid.node.client.OneNodeGrid;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
+import io.ngrid.runtime.Standing;
+import io.ngrid.runtime.WorkerDelivery;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.lang.reflect.Proxy;
@@ -160,12 +160,12 @@ class DeliveryLeaseTest {
         }
 
         queue.admin().pause();
-        assertThat(WorkerDelivery.standingOf(delivery)).isEqualTo(Standing.PAUSED);
+        assertThat(WorkerDelivery.of(delivery).standing()).isEqualTo(Standing.PAUSED);
         assertThat(delivery.isHeld()).isTrue();
         grid.client
                 .write(new CatalogAction.DeleteQueue("jobs", "jobs.dlq", true), grid.timeoutNanos)
                 .join();
-        assertThat(WorkerDelivery.standingOf(delivery)).isEqualTo(Standing.REMOVED);
+        assertThat(WorkerDelivery.of(delivery).standing()).isEqualTo(Standing.REMOVED);
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
-import io.ngrid.api.consumer.WorkerDelivery;
 import io.ngrid.node.client.Application;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.OneNodeGrid;
@@ -24,12 +23,12 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.rpc.Request;
+import io.ngrid.runtime.WorkerDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -319,13 +318,15 @@ class WorkersTest {
         queue.offer("1");
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
-        assertThat(delivery.hasBacklog()).isFalse();
+        assertThat(delivery.traits().hasBacklog()).isFalse();
         set(DeliverySettings.UNSET.withStrict(true));
-        assertThat(delivery.hasBacklog()).isFalse();
+        assertThat(delivery.traits().hasBacklog()).isFalse();
         queue.offer("2");
-        assertThat(delivery.hasBacklog()).as("after its acknowledgement").isTrue();
+        assertThat(delivery.traits().hasBacklog())
+                .as("after its acknowledgement")
+                .isTrue();
         set(DeliverySettings.UNSET.withStrict(false));
-        assertThat(delivery.hasBacklog()).isTrue();
+        assertThat(delivery.traits().hasBacklog()).isTrue();
     }
 
     @Test
@@ -334,8 +335,7 @@ class WorkersTest {
         WorkerDelivery delivery =
                 (WorkerDelivery) queue.receive(Duration.ZERO, SECOND).orElseThrow();
         grid.advanceLogTime(Duration.ofMinutes(1));
-        assertThatThrownBy(Objects.requireNonNull(delivery.startAck(List.of(), true))::await)
-                .isInstanceOf(StaleDeliveryException.class);
+        assertThatThrownBy(delivery.startAck(List.of(), true)::await).isInstanceOf(StaleDeliveryException.class);
         assertThat(queue).containsExactly("1");
     }
 

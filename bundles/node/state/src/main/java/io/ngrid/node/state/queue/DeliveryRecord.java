@@ -53,6 +53,7 @@ public record DeliveryRecord(
                 LastError.NONE);
     }
 
+    /** {@link StatusTransitions} lists the legal changes. */
     public enum Status {
         /** Available for delivery. */
         READY,

@@ -14,12 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param early ready elements that precede the last run
  * @param records the elements that are in flight, delayed or previously delivered, by sequence
  * @param held counts of the elements that are not ready
- * @param expiredBelow the TTL has expired for all lower sequences
- * @param offerTimes the offer times
  * @param sizes element sizes, if the queue has a capacity in bytes
- * @param paused whether an operator has stopped polls and receives [Q24]
- * @param ownerDeadline the end of the lease of a temporary queue [Q37], otherwise {@link DeliveryRecord#NO_DEADLINE}
- * @param grants the position in the schedule of {@code delivery.rate} [Q56]
  * @param fairness the turns and limits of the keys [Q58]
  */
 record DeliveryState(
@@ -27,29 +22,35 @@ record DeliveryState(
         Records records,
         Held held,
         Totals totals,
-        long expiredBelow,
-        OfferTimes offerTimes,
+        ExpiryScan scan,
         ElementSizes sizes,
-        boolean paused,
         OrderingKeys ordering,
         DedupKeys dedup,
-        long ownerDeadline,
-        Grants grants,
+        Controls controls,
         Fairness fairness) {
     static final DeliveryState NONE = new DeliveryState(
             SequenceSet.NONE,
             Records.NONE,
             Held.NONE,
             Totals.NONE,
-            0,
-            OfferTimes.NONE,
+            ExpiryScan.NONE,
             ElementSizes.NONE,
-            false,
             OrderingKeys.NONE,
             DedupKeys.NONE,
-            DeliveryRecord.NO_DEADLINE,
-            Grants.NONE,
+            Controls.NONE,
             Fairness.NONE);
+
+    static DeliveryState of(ReadOnlyQueue queue) {
+        return QueueState.of(queue).deliveries();
+    }
+
+    OfferTimes offerTimes() {
+        return scan.offerTimes();
+    }
+
+    Grants grants() {
+        return controls.grants();
+    }
 
     /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
@@ -59,7 +60,7 @@ record DeliveryState(
     long memoryBytes() {
         return early.memoryBytes()
                 + records.memoryBytes()
-                + 16L * offerTimes.times().length
+                + 16L * offerTimes().times().length
                 + sizes.bySequence().memoryBytes()
                 + ordering.memoryBytes()
                 + fairness.memoryBytes(ordering)
@@ -123,20 +124,18 @@ record DeliveryState(
         if (before == null && none) {
             return this;
         }
+        StatusTransitions.check(sequence, before, record);
         OrderingKeys keys = ordering.changed(sequence, before, record);
         return new DeliveryState(
                 early,
                 records.changed(sequence, before, none ? null : record),
                 held.moved(before, record),
                 totals,
-                expiredBelow,
-                offerTimes,
+                scan,
                 sizes,
-                paused,
                 keys,
                 dedup,
-                ownerDeadline,
-                grants,
+                controls,
                 fairness.changed(sequence, before, record, keys));
     }
 
@@ -148,20 +147,7 @@ record DeliveryState(
     DeliveryState withEarly(SequenceSet changed) {
         return changed == early
                 ? this
-                : new DeliveryState(
-                        changed,
-                        records,
-                        held,
-                        totals,
-                        expiredBelow,
-                        offerTimes,
-                        sizes,
-                        paused,
-                        ordering,
-                        dedup,
-                        ownerDeadline,
-                        grants,
-                        fairness);
+                : new DeliveryState(changed, records, held, totals, scan, sizes, ordering, dedup, controls, fairness);
     }
 
     /** Counts a receive that returned elements. */
@@ -175,38 +161,12 @@ record DeliveryState(
                 totals.receipts(), totals.acked() + moreAcked, totals.expired() + moreExpired, totals.redelivered()));
     }
 
-    private DeliveryState with(Totals changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                changed,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+    DeliveryState with(Totals changed) {
+        return new DeliveryState(early, records, held, changed, scan, sizes, ordering, dedup, controls, fairness);
     }
 
     DeliveryState expiredBelow(long sequence) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                sequence,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return with(new ExpiryScan(scan.offerTimes(), sequence));
     }
 
     DeliveryState with(Reasons changed) {
@@ -218,20 +178,7 @@ record DeliveryState(
     }
 
     private DeliveryState with(Records changed) {
-        return new DeliveryState(
-                early,
-                changed,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, changed, held, totals, scan, sizes, ordering, dedup, controls, fairness);
     }
 
     /** Sets the records of a state that has none, and derives the counts, expiries and ordering keys from them. */
@@ -251,49 +198,24 @@ record DeliveryState(
                 loaded.with(options).with(waits),
                 counted,
                 totals,
-                expiredBelow,
-                offerTimes,
+                scan,
                 sizes,
-                paused,
                 keys.editing(null),
                 dedup,
-                ownerDeadline,
-                grants,
+                controls,
                 fairness);
     }
 
     DeliveryState with(OfferTimes changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                changed,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return with(scan.with(changed));
+    }
+
+    DeliveryState with(ExpiryScan changed) {
+        return new DeliveryState(early, records, held, totals, changed, sizes, ordering, dedup, controls, fairness);
     }
 
     DeliveryState with(ElementSizes changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                changed,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, changed, ordering, dedup, controls, fairness);
     }
 
     DeliveryState withoutSizesAndDueTimes(long first, long count) {
@@ -309,117 +231,32 @@ record DeliveryState(
                 records.cleared(),
                 Held.NONE,
                 totals,
-                expiredBelow,
-                OfferTimes.NONE,
+                scan.with(OfferTimes.NONE),
                 ElementSizes.NONE,
-                paused,
                 OrderingKeys.NONE,
                 dedup,
-                ownerDeadline,
-                grants,
+                controls,
                 fairness.cleared());
     }
 
-    DeliveryState paused(boolean changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                changed,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+    DeliveryState with(Controls changed) {
+        return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, changed, fairness);
     }
 
     DeliveryState with(Grants changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                changed,
-                fairness);
+        return with(controls.with(changed));
     }
 
     DeliveryState with(Fairness changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                ownerDeadline,
-                grants,
-                changed);
-    }
-
-    DeliveryState ownedUntil(long deadline) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                dedup,
-                deadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, sizes, ordering, dedup, controls, changed);
     }
 
     DeliveryState with(DedupKeys changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                ordering,
-                changed,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, sizes, ordering, changed, controls, fairness);
     }
 
     DeliveryState with(OrderingKeys changed) {
-        return new DeliveryState(
-                early,
-                records,
-                held,
-                totals,
-                expiredBelow,
-                offerTimes,
-                sizes,
-                paused,
-                changed,
-                dedup,
-                ownerDeadline,
-                grants,
-                fairness);
+        return new DeliveryState(early, records, held, totals, scan, sizes, changed, dedup, controls, fairness);
     }
 
     /** The first element from a sequence on that is in flight or delayed. Ready and blocked ones are skipped in O(log n), however many there are. */
@@ -434,14 +271,11 @@ record DeliveryState(
                 records.editing(editor),
                 held,
                 totals,
-                expiredBelow,
-                offerTimes,
+                scan,
                 sizes,
-                paused,
                 ordering.editing(editor),
                 dedup,
-                ownerDeadline,
-                grants,
+                controls,
                 fairness.editing(editor));
     }
 }
