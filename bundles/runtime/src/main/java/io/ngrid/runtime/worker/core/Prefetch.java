@@ -31,6 +31,10 @@ final class Prefetch {
      */
     private @Nullable AutoPrefetch isolation;
 
+    /** The handler that has last received for itself. Several handlers have no common order, so one is enough. */
+    @Nullable
+    Agent bypassing;
+
     /** @param configured the prefetch, in batches */
     Prefetch(ConsumerSettings settings, int configured, Leases leases, Agents agents, long now) {
         this.settings = settings;
@@ -46,6 +50,9 @@ final class Prefetch {
 
     /** The number of batches to receive. It is 0 until a handler exists. */
     int demand(long now) {
+        if (bypassing != null && (bypassing.request != null || bypassing.open != null)) {
+            return agents.idleHandlers() - buffered.size(); // that handler's batch could overtake a prefetch [W4]
+        }
         return agents.hasHadHandler() ? agents.idleHandlers() + limit(now) - buffered.size() : 0;
     }
 

@@ -124,7 +124,11 @@ final class Receives {
 
     /** Receives the ready elements of one batch for a handler, which saves two thread switches. */
     Effect.@Nullable Receive bypass(Agent handler, long now) {
-        return mayBypass(now) ? request(handler, batchMax, 1, 0) : null;
+        if (!mayBypass(now)) {
+            return null;
+        }
+        prefetch.bypassing = handler;
+        return request(handler, batchMax, 1, 0);
     }
 
     /** The time for which the receiver has nothing to request, which is 0 if it has. */

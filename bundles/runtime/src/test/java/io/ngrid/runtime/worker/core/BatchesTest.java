@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.runtime.Growth;
+import io.ngrid.runtime.LimitedPrefetch;
+import io.ngrid.runtime.QueueTraits;
 import io.ngrid.runtime.Standing;
 import io.ngrid.runtime.worker.core.Agent.Role;
 import java.util.ArrayList;
@@ -170,6 +172,35 @@ class BatchesTest {
         worker.prefetch(2);
         worker.expect(worker.receiver, isWrapped ? "release 2" : "release 1");
         worker.expect(worker.handler, isWrapped ? "check 1" : "wait");
+    }
+
+    @Test
+    void nothingIsPrefetchedWhileAHandlerFillsItsOwnBatch() {
+        ScriptedWorker one = new ScriptedWorker(ConsumerSettings.DEFAULT.withPrefetch(4), 2, 60 * SECOND);
+        one.traits = new QueueTraits(LimitedPrefetch.Limit.NONE, false, false, false, true, true, false);
+        one.prefetch(1, 2);
+        one.start(one.handler, "1 2");
+        one.core.batchFailed(one.handler, List.of(one.element(1)), 0);
+        one.expect(one.handler, "release 1");
+        one.confirm(1);
+        one.expect(one.handler, "wait");
+        one.prefetch(1);
+        one.start(one.handler, "1");
+        one.finish(Verdict.DONE);
+        one.expect(one.handler, "ack 1 with next");
+        one.core.sent(one.handler);
+        one.expect(one.handler, "receive 1 for 0");
+        one.deliver(one.handler, 3);
+        one.expect(one.handler, "await 1");
+        one.core.settled(one.handler, Outcome.DONE, 0);
+        one.expect(one.receiver, "wait");
+
+        one.expect(one.handler, "inspect 3");
+        one.core.inspected(one.handler, Standing.HELD, Growth.POSSIBLE, 0);
+        one.expect(one.handler, "receive 1 for 10");
+        one.deliver(one.handler, 4);
+        one.start(one.handler, "3 4");
+        one.expect(one.receiver, "receive 4 for 30000");
     }
 
     @Test
