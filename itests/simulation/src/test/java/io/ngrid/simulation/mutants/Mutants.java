@@ -108,7 +108,7 @@ public final class Mutants {
             Map.entry("301", 12_000_113L),
             Map.entry("302", 12_000_098L),
             Map.entry("303", 12_000_098L),
-            Map.entry("304", 12_000_043L),
+            Map.entry("304", 12_000_022L),
             Map.entry("305", 10_000_001L),
             Map.entry("306", 10_000_001L),
             Map.entry("307", 10_000_001L),
