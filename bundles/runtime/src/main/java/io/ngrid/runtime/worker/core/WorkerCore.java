@@ -453,7 +453,7 @@ public final class WorkerCore {
         agents.retire(agent);
     }
 
-    /** Sets whether so many agents hang that the worker must hold nothing further. */
+    /** Sets whether the number of hung agents exceeds its limit, so that the worker must hold nothing further. */
     public void setSuspended(boolean suspended) {
         isSuspended = suspended;
         updateAccepting();
