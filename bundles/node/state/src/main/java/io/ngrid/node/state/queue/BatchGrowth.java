@@ -24,7 +24,7 @@ public final class BatchGrowth {
 
     /** The number of elements that wait for the ordering keys of the batch. */
     private static long successors(ReadOnlyQueue queue, List<DeliveryId> batch) {
-        OrderingKeys keys = QueueState.of(queue).deliveries().ordering().indexed();
+        OrderingKeys keys = DeliveryState.of(queue).ordering().indexed();
         return batch.stream()
                 .map(id -> queue.record(id.sequence()))
                 .mapToLong(record -> record == null ? 0 : record.orderingKey())
@@ -36,8 +36,7 @@ public final class BatchGrowth {
     }
 
     private static boolean hasUpcoming(ReadOnlyQueue queue, long waitEnd) {
-        return queue.size() > 0
-                || QueueState.of(queue).deliveries().records().others().aggregate() <= waitEnd;
+        return queue.size() > 0 || DeliveryState.of(queue).records().others().aggregate() <= waitEnd;
     }
 
     /** The size of the next element is unknown, so the smallest of the batch stands for it. */
