@@ -32,6 +32,9 @@ public final class FeatureLevel {
     /** A repeated configuration ends a provisional cluster, so that a single node without data can admit a learner. */
     public static final int CONFIRMED_CLUSTERS = 16;
 
+    /** Clients that hold no data have sessions, which they reach through a relay. */
+    public static final int CLIENTS = 16;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 16;
 

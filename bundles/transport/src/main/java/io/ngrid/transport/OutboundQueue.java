@@ -1,6 +1,6 @@
 package io.ngrid.transport;
 
-import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.CallMessage;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.Message;
 import java.util.Queue;
@@ -51,7 +51,7 @@ final class OutboundQueue {
      * while it is half full, so that a burst of them leaves room for heartbeats and replication.
      */
     boolean isFullFor(Message message) {
-        boolean call = message instanceof ClientRequest || message instanceof ClientResponse;
+        boolean call = message instanceof CallMessage;
         return queuedBytes.get() >= (call ? maxBytes / 2 : maxBytes)
                 || (ClientResponse.isLarge(message) && largeResponseBytes.get() >= ClientResponse.MAX_BUFFERED_BYTES);
     }

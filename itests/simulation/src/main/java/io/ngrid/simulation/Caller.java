@@ -24,8 +24,11 @@ final class Caller {
     private final Recorder recorder;
     private final CatalogWorkload catalog;
     private final SimulatedNode node;
+    private final boolean remote;
 
-    Caller(SimulatedCluster cluster, Recorder recorder, CatalogWorkload catalog, SimulatedNode node) {
+    /** @param remote whether it uses the client beside the node */
+    Caller(SimulatedCluster cluster, Recorder recorder, CatalogWorkload catalog, SimulatedNode node, boolean remote) {
+        this.remote = remote;
         this.cluster = cluster;
         this.recorder = recorder;
         this.catalog = catalog;
@@ -40,8 +43,8 @@ final class Caller {
      * @return the future of the call
      */
     CompletableFuture<?> call(Call.Operation operation, long waitNanos, long timeoutNanos, Runnable onComplete) {
-        GridClient client = node.client();
-        long number = recorder.invoked(node, operation);
+        GridClient client = client();
+ long number = recorder.invoked(node, remote, operation);
         int agreedClasses = catalog.agreed(operation.name());
         CompletableFuture<?> future = send(client, operation, number, waitNanos, timeoutNanos);
         future.whenComplete((value, error) -> {
@@ -53,6 +56,10 @@ final class Caller {
             onComplete.run();
         });
         return future;
+    }
+
+    GridClient client() {
+        return remote ? node.application() : node.client();
     }
 
     private CompletableFuture<?> send(

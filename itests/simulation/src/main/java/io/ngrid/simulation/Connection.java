@@ -1,11 +1,14 @@
 package io.ngrid.simulation;
 
 import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.RelayCodec;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.CallMessage;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.Relayed;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
@@ -372,7 +375,7 @@ final class Connection {
         if (message instanceof ClientResponse response) {
             return withoutAddresses(ClientCodec.decodeResponses(response.body()));
         }
-        return message.toString();
+        return message instanceof Relayed relayed ? withoutAddresses(RelayCodec.decode(relayed.body())) : message.toString();
     }
 
     /** Strips the identity hash codes of arrays, which differ from run to run. */
@@ -387,10 +390,8 @@ final class Connection {
             for (var entry : request.entries()) {
                 size += entry.size();
             }
-        } else if (message instanceof ClientRequest request) {
-            size += request.body().length;
-        } else if (message instanceof ClientResponse response) {
-            size += response.body().length;
+        } else if (message instanceof CallMessage call) {
+ size += call.body().length;
         } else if (message instanceof LogEntries fetched) {
             for (var entry : fetched.entries()) {
                 size += entry.size();

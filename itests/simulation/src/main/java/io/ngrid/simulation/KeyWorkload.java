@@ -11,6 +11,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
+import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import java.util.ArrayList;
@@ -175,7 +176,8 @@ final class KeyWorkload {
     }
 
     private CompletableFuture<GridClient.WriteResult> write(SimulatedNode node, Action action) {
-        return track(node.client().write(action, timeoutNanos));
+        GridClient client = action instanceof LockAction.Break ? node.client() : node.application();
+ return track(client.write(action, timeoutNanos));
     }
 
     private CompletableFuture<GridClient.WriteResult> track(CompletableFuture<GridClient.WriteResult> call) {

@@ -123,9 +123,9 @@ final class Recorder {
         return Values.encode(value, value % 17 == 0 ? 900 : (int) (value % 40) + padding);
     }
 
-    long invoked(SimulatedNode node, Call.Operation operation) {
+    long invoked(SimulatedNode node, boolean remote, Call.Operation operation) {
         long number = ++calls;
-        String session = node + "/" + node.starts();
+        String session = node + (remote ? "/client/" : "/") + node.starts();
         history.add(new Call(number, session, operation, cluster.time().now(), Call.NEVER, new Call.Unknown()));
         cluster.trace().detail(number, () -> session + " calls #" + number + " " + operation);
         return number;

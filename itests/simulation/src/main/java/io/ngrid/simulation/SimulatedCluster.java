@@ -47,6 +47,9 @@ final class SimulatedCluster {
     /** Whether power cuts may lose acknowledged writes. */
     boolean mayLoseWrites;
 
+    /** Whether a client runs beside each node. */
+    boolean hasClients;
+
     /** Whether the files of queues are damaged on purpose. */
     boolean hasDamagedElements;
 

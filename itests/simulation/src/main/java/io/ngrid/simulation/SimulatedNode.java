@@ -10,6 +10,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.NodeOperations;
+import io.ngrid.node.loop.relay.Relay;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
@@ -64,6 +65,10 @@ final class SimulatedNode {
     private @Nullable VirtualLanes lanes;
     private @Nullable NodeEngine engine;
     private @Nullable GridClient client;
+
+    /** A client on the same machine, which may use any node as its relay. It starts, pauses and crashes with this node. */
+    private @Nullable SimulatedClient remote;
+
     private @Nullable GridState checkedState;
     private @Nullable NodeStatus checkedStatus;
     private @Nullable RuntimeException refusedToStart;
@@ -184,6 +189,7 @@ final class SimulatedNode {
         EventLoopClient calls = new EventLoopClient(started, nodeLanes::nanoTime, cluster::caller);
         calls.enterCallbackThread(); // the only thread must never block on backpressure
         client = calls;
+ remote = cluster.hasClients ? new SimulatedClient(cluster, "app-" + id(), clock, cluster.nodes()) : null;
         started.start(failure -> {
             if (failure != null) {
                 refusedToStart(failure);
@@ -203,6 +209,7 @@ final class SimulatedNode {
         VirtualLanes nodeLanes = lanes;
         if (nodeLanes != null) { // shut down, as an application would after the exception
             nodeLanes.crash();
+ killRemote(true);
             lanes = null;
             engine = null;
             client = null;
@@ -329,6 +336,7 @@ final class SimulatedNode {
         }
         cluster.trace().note((loss == Loss.NONE ? "kill " : "power cut ") + loss + " " + id());
         dying.crash();
+ killRemote(loss == Loss.NONE);
         lanes = null;
         engine = null;
         client = null;
@@ -340,6 +348,13 @@ final class SimulatedNode {
         }
         diskFault = damaged;
         cluster.crashed(this);
+    }
+
+    private void killRemote(boolean closesSocket) {
+        if (remote != null) {
+            remote.kill(closesSocket);
+            remote = null;
+        }
     }
 
     /** Arms a crash in the middle of the n-th disk operation from now. */
@@ -366,6 +381,7 @@ final class SimulatedNode {
         if (lanes != null && !lanes.isPaused()) {
             cluster.trace().note("pause " + id());
             lanes.pause();
+ if (remote != null) { remote.pause(); }
         }
     }
 
@@ -374,6 +390,7 @@ final class SimulatedNode {
         if (stopped != null && stopped.isPaused()) {
             cluster.trace().note("resume " + id());
             stopped.resume();
+ if (remote != null) { remote.resume(); }
             Endpoint endpoint = cluster.network().endpoint(id());
             if (endpoint != null) {
                 endpoint.resumed();
@@ -512,6 +529,23 @@ final class SimulatedNode {
 
     GridClient client() {
         return Objects.requireNonNull(client);
+    }
+
+    /** The client on this machine if the run has one, and otherwise {@link #client}. */
+    GridClient application() {
+        return remote == null ? client() : remote.calls;
+    }
+
+    @Nullable SimulatedClient remote() {
+        return remote;
+    }
+
+    NodeEngine engine() {
+        return Objects.requireNonNull(engine);
+    }
+
+    Relay relay() {
+        return engine().relay();
     }
 
     /** See {@link EventLoopClient.Inbox#backlogLimit}. */

@@ -2,6 +2,8 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.Durability;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.SessionExpiredException;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.GridState;
 import io.ngrid.simulation.check.Call;
 import io.ngrid.simulation.check.Checker;
@@ -142,6 +144,7 @@ public final class Simulation {
                 options.components(),
                 listener);
         cluster.limits = plan.limits();
+ cluster.hasClients = plan.hasClients();
         cluster.powerIsSteady = plan.isPowerSteady();
         cluster.mayLoseWrites = plan.durability() == Durability.OS && !plan.isPowerSteady();
         cluster.template()
@@ -220,7 +223,8 @@ public final class Simulation {
         if (DamageSimulation.isDamageSeed(seed)) {
             return DamageSimulation.run(seed, options.components(), listener);
         }
-        if (LoadPlan.isLoadSeed(seed)) {
+        if (ClientSimulation.isClientSeed(seed)) { return ClientSimulation.run(seed, options.components(), listener); }
+ if (LoadPlan.isLoadSeed(seed)) {
             return LoadSimulation.run(LoadPlan.of(seed), options.components(), listener);
         }
         Plan plan = Plan.of(seed, options);
@@ -388,7 +392,8 @@ public final class Simulation {
         if (fair != null) {
             fair.checkWithoutFaults(drainer());
         }
-        drain();
+        checkClients();
+ drain();
         converge();
         faults.shortages.awaitNoneReported();
         if (coordination != null) {
@@ -402,6 +407,23 @@ public final class Simulation {
         }
         cluster.awaitDisks(live()); // a node that has just caught up may have seconds of writes ahead of its vote
         failOver();
+    }
+
+    /** Each client must find a relay again, if the cluster has their level. */
+    private void checkClients() {
+        for (SimulatedNode node : live()) {
+            SimulatedClient client = node.remote();
+            if (client != null && cluster.monitor().levels.committed() >= FeatureLevel.CLIENTS) {
+                CompletableFuture<?> write = client.calls.write(Request.Write.PROBE, 30 * SECOND);
+                await("[K3]", "a call of " + client, 31 * SECOND, write::isDone);
+                // A session that has expired during the faults fails its next write.
+                cluster.monitor()
+                        .require(
+                                !write.isCompletedExceptionally() || write.exceptionNow() instanceof SessionExpiredException,
+                                "[K3]",
+                                () -> client + " cannot write after all faults: " + write.exceptionNow());
+            }
+        }
     }
 
     /** A node may detect corruption only now, and then needs a restart. */

@@ -2,8 +2,8 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.CallMessage;
 import io.ngrid.spi.message.ClientRequest;
-import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.StorageHistories;
 import io.ngrid.spi.transport.TransportFactory;
@@ -209,9 +209,7 @@ final class VirtualNetwork {
      * a rollback [M8].
      */
     static boolean mayBeLost(Message message) {
-        return !(message instanceof ClientRequest
-                || message instanceof ClientResponse
-                || message instanceof StorageHistories);
+        return !(message instanceof CallMessage || message instanceof StorageHistories);
     }
 
     /** Closes idle connections, connects the two nodes if possible, and reschedules itself. */

@@ -60,7 +60,7 @@ final class Workload {
     }
 
     Caller caller(SimulatedNode node) {
-        return new Caller(cluster, recorder, catalog, node);
+        return new Caller(cluster, recorder, catalog, node, false);
     }
 
     /** Number of calls in flight. */
@@ -141,7 +141,7 @@ final class Workload {
         Client(SimulatedNode node, int number) {
             this.node = node;
             this.number = number;
-            this.caller = new Caller(cluster, recorder, catalog, node);
+            this.caller = new Caller(cluster, recorder, catalog, node, cluster.hasClients && number % 3 != 0);
         }
 
         void callLater() {
@@ -207,7 +207,7 @@ final class Workload {
                 long wait = random.nextInt(200) * 1_000_000L;
                 cluster.time().at(cluster.time().now() + wait, () -> {
                     if (node.isUp() && node.starts() == starts && !node.isPaused()) {
-                        node.client().withdraw(future);
+                        caller.client().withdraw(future);
                     }
                 });
             }

@@ -10,8 +10,7 @@ import io.ngrid.spi.election.ElectionView;
 import io.ngrid.spi.election.Role;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.BodyResponse;
-import io.ngrid.spi.message.ClientRequest;
-import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.CallMessage;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
@@ -154,8 +153,7 @@ public final class ElectionCore implements Election {
                     SnapshotAck _,
                     BodyRequest _,
                     BodyResponse _,
-                    ClientRequest _,
-                    ClientResponse _,
+                    CallMessage _,
                     FormationNotice _,
                     StorageHistories _,
                     ClockReport _,

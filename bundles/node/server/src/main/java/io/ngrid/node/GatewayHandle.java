@@ -26,10 +26,13 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.LabelledScan;
 import io.ngrid.spi.gateway.Mark;
 import io.ngrid.spi.gateway.Provenance;
+import io.ngrid.spi.gateway.RelayConnection;
+import io.ngrid.spi.gateway.RelaySocket;
 import io.ngrid.spi.gateway.Settlement;
 import io.ngrid.spi.gateway.StepResult;
 import io.ngrid.spi.gateway.Subscription;
@@ -297,5 +300,10 @@ final class GatewayHandle extends NodeHandle implements GatewayNode {
                 CLAIMS, text.encode(key), text.encode(id().toString()), MapAction.Condition.ALWAYS, 0);
         return client().calls()
                 .renew(new MapAction.PutWithTtl(put, lease.toNanos()), Math.max(lease.toNanos(), parts.timeoutNanos));
+    }
+
+    @Override
+    public RelayConnection relay(String user, ClientRights rights, RelaySocket socket) {
+        return parts.engine.relay().connect(user, rights, socket);
     }
 }

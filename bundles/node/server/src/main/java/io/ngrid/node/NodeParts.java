@@ -123,7 +123,7 @@ final class NodeParts implements ScheduledBackups.Host {
         management.ownConditions.add(status -> scheduler.conditions());
         management.ownConditions.add(status -> client.declarations().conditions());
         client.declarations().start(management.auditTrail::audit, this::connectedNodes, timeoutNanos);
-        engine.watch().onLocksChanged(locks::changed);
+        engine.watch().onLocksChanged(state -> locks.changed(state.locks()));
         engine.onCallback(client::enterCallbackThread);
     }
 

@@ -260,4 +260,14 @@ public interface GatewayNode extends NGridNode {
      * @return completes on a thread that must not block
      */
     CompletableFuture<?> renewClaims(String key, Duration lease);
+
+    /**
+     * Makes this node the relay of a client that has logged in [K3]. It does not block. The node closes the socket when it closes itself.
+     *
+     * @param user the user of the login
+     * @param rights its current permissions
+     * @param socket carries the client's frames
+     * @return the receiver of the socket's events
+     */
+    RelayConnection relay(String user, ClientRights rights, RelaySocket socket);
 }

@@ -5,7 +5,7 @@ package io.ngrid.spi.message;
  *
  * @param body the request
  */
-public record ClientRequest(byte[] body) implements Message {
+public record ClientRequest(byte[] body) implements CallMessage {
     /** From this size, it pays to use a body as the payload of an entry without copying it or sending it back. */
     public static final int LARGE_BYTES = 4 << 10;
 }

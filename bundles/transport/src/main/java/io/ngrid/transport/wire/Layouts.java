@@ -16,6 +16,7 @@ import io.ngrid.spi.message.LearnerNotice;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.ManagementMessage;
+import io.ngrid.spi.message.Relayed;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
@@ -199,6 +200,7 @@ final class Layouts {
                         (value, out) -> out.bytes(value.body()),
                         in -> new ClientResponse(in.bytes()),
                         value -> value.body().length + 16));
+        add(FrameType.RELAYED, Relayed.class, new SimpleLayout<>((value, out) -> out.bytes(value.body()), in -> new Relayed(in.bytes()), value -> value.body().length + 16));
         add(
                 FrameType.MANAGEMENT,
                 ManagementMessage.class,

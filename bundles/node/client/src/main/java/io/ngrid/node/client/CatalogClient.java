@@ -13,6 +13,7 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeadLetterNames;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.HeldElement;
 import java.nio.charset.StandardCharsets;
@@ -66,8 +67,8 @@ public final class CatalogClient {
             throw new ConfigurationException("queue " + existing.name() + " subscribes to topic " + from.topic()
                     + ", so it cannot be a subscription of topic " + to.topic() + ": choose another name");
         }
-        if (from.topic() == null && recorded(false, existing.name()).used()) {
-            throw new ConfigurationException("queue " + existing.name() + " has held elements, and subscribes to no"
+        if (from.topic() == null && (client.remote() != null || recorded(false, existing.name()).used())) {
+            throw new ConfigurationException("queue " + existing.name() + (client.remote() != null ? " exists" : " has held elements") + ", and subscribes to no"
                     + " topic: choose another name, or make it a subscription with ngrid:queue-set --topic "
                     + to.topic() + " " + existing.name());
         }
@@ -92,6 +93,11 @@ public final class CatalogClient {
         subscribe(requested);
         HeaderFilter filter = requested.deliveries().filter();
         QueueSettings filtered = requested.with(DeliverySettings.UNSET.withFilter(filter));
+        if (client.remote() != null) { // [K8]
+            var _ = recorded(false, requested.name());
+            new DeclaredObject.OfQueue(filtered).warnOfDifferences(client);
+            return;
+        }
         QueueSettings previous = client.declarations().redeclare(filtered, bundle);
         RecordedSettings.Lookup queue = new RecordedSettings.Lookup(client, false, requested.name());
         if (client.declarations().isPending(queue)) {
@@ -112,6 +118,14 @@ public final class CatalogClient {
                     .auditOf(bundle)
                     .run("queue-set", requested.name(), "changed filter to '" + filter + "'", () -> define(change));
         }
+    }
+
+    /** The subscriptions of a topic, by its qualified name. */
+    public List<QueueSettings> subscriptionsOf(String topic) {
+        if (client.remote() != null) { // the view of a topic follows the changes of other processes, but late
+            var _ = recorded(false, topic);
+        }
+        return client.catalog().subscriptionsOf(topic).stream().map(QueueProfile::settings).toList();
     }
 
     /** Blocks before a publication if this node has just started, or may not have applied a selector that it has stored. */

@@ -2,13 +2,14 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Declaration;
 import io.ngrid.node.command.DeclarationAction;
-import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.CatalogView;
+import io.ngrid.node.state.map.MapProfile;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Setting.Role;
 import io.ngrid.spi.settings.Settings;
@@ -16,6 +17,8 @@ import io.ngrid.spi.settings.SettingsDiff;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.Topics;
 import java.util.List;
+import java.util.Objects;
+import org.slf4j.LoggerFactory;
 
 /** The declared settings of a queue, topic or map, and what differs between those kinds. */
 sealed interface DeclaredObject {
@@ -36,10 +39,24 @@ sealed interface DeclaredObject {
     Action declaring(Declaration declaration);
 
     /** The index at which the object was created; 0 if it does not exist. */
-    long created(GridState state);
+    long created(CatalogView state);
 
     /** Requires that the object exists. */
-    SettingsDiff differences(List<String> keys, GridState state);
+    SettingsDiff differences(List<String> keys, CatalogView state);
+
+    /** Logs once where these settings of a client's program differ from the stored ones. It does nothing on a node, which declares them. */
+    default void warnOfDifferences(GridClient client) {
+        CatalogView catalog = client.catalog();
+        if (client.remote() == null || created(catalog) == 0) {
+            return;
+        }
+        SettingsDiff diff = differences(keysOfProgram(), catalog);
+        String warning = "event=settings_differ " + kind() + "=" + Names.unqualified(name())
+                + ": a client changes no settings, so the stored ones apply. This program has " + diff;
+        if (!diff.isEmpty() && client.warnings().isNew(warning)) {
+            LoggerFactory.getLogger(GridClient.class).warn("{}", Printable.of(warning));
+        }
+    }
 
     /** A program cannot omit the capacity or the policy, so it declares both unless both are the defaults. */
     private static <S> List<String> keys(SettingsTable<S> table, S settings) {
@@ -80,14 +97,14 @@ sealed interface DeclaredObject {
         }
 
         @Override
-        public long created(GridState state) {
-            ReadOnlyQueue queue = state.queue(name());
+        public long created(CatalogView state) {
+            QueueProfile queue = state.queue(name());
             return queue == null ? 0 : queue.created();
         }
 
         @Override
-        public SettingsDiff differences(List<String> keys, GridState state) {
-            QueueSettings stored = state.queues().get(name()).get().settings();
+        public SettingsDiff differences(List<String> keys, CatalogView state) {
+            QueueSettings stored = Objects.requireNonNull(state.queue(name())).settings();
             return Names.isTopic(name())
                     ? SettingsDiff.ofValues(Settings.TOPIC, keys, Topics.fromQueue(settings), Topics.fromQueue(stored))
                     : SettingsDiff.ofValues(Settings.QUEUE, keys, settings, stored);
@@ -120,15 +137,15 @@ sealed interface DeclaredObject {
         }
 
         @Override
-        public long created(GridState state) {
-            MapState map = state.map(name());
+        public long created(CatalogView state) {
+            MapProfile map = state.map(name());
             return map == null ? 0 : map.created();
         }
 
         @Override
-        public SettingsDiff differences(List<String> keys, GridState state) {
+        public SettingsDiff differences(List<String> keys, CatalogView state) {
             return SettingsDiff.ofValues(
-                    Settings.MAP, keys, settings, state.maps().get(name()).get().settings());
+                    Settings.MAP, keys, settings, Objects.requireNonNull(state.map(name())).settings());
         }
     }
 }

@@ -2,14 +2,15 @@ package io.ngrid.node.client;
 
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.Deduplication;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Distinguishes a repeated step from one in which only some deduplication keys are duplicates [Q26]. The state machine reports only the first
@@ -33,24 +34,30 @@ final class DuplicateSteps {
         if (!(response.result() instanceof Result.Step result && result.verdict() == Result.Verdict.DUPLICATE)) {
             return CompletableFuture.completedFuture(response);
         }
-        return client.readIndex(timeoutNanos)
-                .thenCompose(read -> client.stateWatch().whenApplied(client::state, read.index(), timeoutNanos))
-                .thenApply(state -> {
-                    for (Action step : steps) {
-                        if (identifiesStep(step)
-                                && step instanceof QueueAction.OfferWith offer
-                                && !isDuplicate(offer, state)) {
-                            throw refusal(offer);
-                        }
+        CompletableFuture<WriteResult> verified = CompletableFuture.completedFuture(response);
+        Function<Query, CompletableFuture<Answer>> reader = reader(client, timeoutNanos);
+        for (Action step : steps) {
+            if (identifiesStep(step) && step instanceof QueueAction.OfferWith offer) {
+                Query query = new Query.Remembers(offer.queue(), Objects.requireNonNull(offer.dedupKey()));
+                verified = verified.thenCombine(reader.apply(query), (same, answer) -> {
+                    if (!answer.equals(new Answer.Count(1))) {
+                        throw refusal(offer);
                     }
-                    return response;
+                    return same;
                 });
+            }
+        }
+        return verified;
     }
 
-    private static boolean isDuplicate(QueueAction.OfferWith offer, GridState state) {
-        ReadOnlyQueue queue = state.queue(offer.queue());
-        UUID key = offer.dedupKey();
-        return queue != null && key != null && Deduplication.remembers(queue, key);
+    /** A node answers from its replica, with one read for all keys. */
+    private static Function<Query, CompletableFuture<Answer>> reader(GridClient client, long timeoutNanos) {
+        if (client.remote() != null) {
+            return query -> client.read(query, timeoutNanos).thenApply(GridClient.ReadResult::answer);
+        }
+        CompletableFuture<GridState> current = client.readIndex(timeoutNanos)
+                .thenCompose(read -> client.stateWatch().whenApplied(client::state, read.index(), timeoutNanos));
+        return query -> current.thenApply(state -> state.query(query));
     }
 
     private static IllegalStateException refusal(QueueAction.OfferWith fresh) {

@@ -9,8 +9,8 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Slice;
-import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.CatalogView;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.spi.selector.MessageContent;
 import io.ngrid.spi.selector.Publication;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class Exclusions {
     private static final int DIGEST_BYTES = 16;
 
     private final PublicationSelectors selectors;
-    private final GridState state;
+    private final CatalogView catalog;
 
     /** For each topic, one subscription per distinct selector, by its digest. */
     private final Map<String, Map<UUID, QueueSettings>> byTopic = new HashMap<>();
@@ -38,9 +38,9 @@ final class Exclusions {
     private long room;
     private boolean added;
 
-    Exclusions(PublicationSelectors selectors, GridState state) {
+    Exclusions(PublicationSelectors selectors, CatalogView catalog) {
         this.selectors = selectors;
-        this.state = state;
+        this.catalog = catalog;
     }
 
     /** See {@link PublicationSelectors#apply}. */
@@ -145,7 +145,7 @@ final class Exclusions {
 
     private Map<UUID, QueueSettings> find(String topic) {
         Map<UUID, QueueSettings> found = new LinkedHashMap<>();
-        for (ReadOnlyQueue subscription : state.subscriptionsWithSelectors(topic)) {
+        for (QueueProfile subscription : catalog.subscriptionsWithSelectors(topic)) {
             HeaderFilter filter = subscription.settings().deliveries().filter();
             if (filter != null) {
                 filter.selectorDigest().ifPresent(digest -> found.putIfAbsent(digest, subscription.settings()));

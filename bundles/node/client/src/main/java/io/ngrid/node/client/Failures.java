@@ -8,6 +8,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.api.SubscriptionFullException;
@@ -69,6 +70,9 @@ public final class Failures {
         }
         if (error instanceof StorageFullException) {
             return new StorageFullException(message, error);
+        }
+        if (error instanceof PermissionDeniedException) {
+            return new PermissionDeniedException(message);
         }
         if (error instanceof NodeClosedException) {
             return new NodeClosedException(message, error);

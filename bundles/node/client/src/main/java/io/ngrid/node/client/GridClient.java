@@ -8,9 +8,10 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.map.MapProfile;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
@@ -144,8 +145,7 @@ public interface GridClient {
      * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
      */
     default boolean hasCreated(Action creation) {
-        GridState state = state();
-        return state != null && state.hasCreated(creation);
+        return catalog().hasCreated(creation);
     }
 
     /** The ID of this node; empty if this client runs no application code. */
@@ -154,9 +154,17 @@ public interface GridClient {
     /** Whether another client belongs to the same node. */
     boolean isSameNode(GridClient other);
 
-    /** The state that this node has applied, or null before there is one. The cluster may be ahead of it. */
-    @Nullable
-    GridState state();
+    /** What this process knows about queues, topics and maps. */
+    CatalogView catalog();
+
+    /** The source of the {@link #catalog} in a process without a replica; null on a node. */
+    @Nullable RemoteViews remote();
+
+    /**
+     * The state that this node has applied; null before there is one, and always in a client. The cluster may be ahead of it. Code that
+     * clients share may use it only for predictions.
+     */
+    @Nullable GridState state();
 
     /** Reports changes of {@link #state}. Always returns the same object. */
     StateWatch stateWatch();
@@ -184,8 +192,7 @@ public interface GridClient {
      * change invalidates earlier results of {@link #hasCreated}.
      */
     default long changedIndex() {
-        GridState state = state();
-        return state == null ? 0 : state.tombstones().changedIndex();
+        return catalog().changedIndex();
     }
 
     /**
@@ -202,8 +209,7 @@ public interface GridClient {
      * creation yet.
      */
     default int keyLevel(String map) {
-        GridState state = state();
-        MapState found = state == null ? null : state.map(map);
+        MapProfile found = catalog().map(map);
         return found == null ? UNKNOWN : found.keyLevel();
     }
 
@@ -215,8 +221,7 @@ public interface GridClient {
      *     the queue yet
      */
     default @Nullable String deadLettersAfter(String queue, int attempts) {
-        GridState state = state();
-        ReadOnlyQueue found = state == null ? null : state.queue(queue);
+        QueueProfile found = catalog().queue(queue);
         return found == null ? null : found.deadLettersAfter(attempts);
     }
 

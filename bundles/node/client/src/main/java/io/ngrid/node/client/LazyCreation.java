@@ -47,6 +47,7 @@ final class LazyCreation {
         this.names = List.of(classes.lookup.name());
         this.timeoutNanos = timeoutNanos;
         client.selectors().check(create);
+ client.selectors().opened(classes.lookup.name());
     }
 
     /** The feature level of a map's keys, or {@link GridClient#UNKNOWN} before the first operation has been sent. */
@@ -99,6 +100,7 @@ final class LazyCreation {
 
     private synchronized boolean isCreatedLocally() {
         if (attempt == null && isCompleteLocally()) {
+ warnOfOtherSettings();
             created = true;
         }
         return created;
@@ -127,7 +129,13 @@ final class LazyCreation {
             attempt = result.getFirst();
         }
         try {
-            withClasses(requested -> propose(requested, null));
+            whenFollowed(() -> {
+                if (client.remote() != null && classes.isRecordedLocally()) {
+                    declare();
+                } else {
+                    withClasses(requested -> propose(requested, null));
+                }
+            });
         } catch (Error e) {
             abort(e);
         }
@@ -157,6 +165,29 @@ final class LazyCreation {
                 OutOfMemory.backOff(e);
             }
         }
+    }
+
+    /** A client knows an object only after it has asked for its view [K6]. */
+    private void whenFollowed(Runnable next) {
+        if (client.remote() == null) {
+            next.run();
+            return;
+        }
+        whenComplete(classes.lookup.current(timeoutNanos), (_, error) -> {
+            if (error == null) {
+                next.run();
+            } else {
+                onResult(null, error);
+            }
+        });
+    }
+
+    /** A client declares nothing, because its instances come and go [K8]. */
+    private void warnOfOtherSettings() {
+        DeclaredObject own = create instanceof CatalogAction.CreateMap map
+                ? new DeclaredObject.OfMap(map.settings())
+                : new DeclaredObject.OfQueue(((CatalogAction.CreateQueue) create).settings());
+        own.warnOfDifferences(client);
     }
 
     private void withClasses(Consumer<Action> next) {
@@ -210,6 +241,7 @@ final class LazyCreation {
     }
 
     private void declare() {
+ warnOfOtherSettings();
         whenComplete(client.declarations().send(classes.lookup), (sent, error) -> {
             if (error == null) {
                 end(null);
@@ -229,7 +261,7 @@ final class LazyCreation {
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : 0;
             client.selectors().executed(create);
-            declare();
+ whenFollowed(this::declare);
         }
     }
 

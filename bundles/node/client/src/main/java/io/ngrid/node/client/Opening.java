@@ -5,10 +5,12 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.state.CatalogView;
+import io.ngrid.node.state.queue.QueueProfile;
 import org.jspecify.annotations.Nullable;
 
 /** Reduces a creation to what a handle asks of a queue or map that exists: its codecs and classes. Other settings are declarations [Q57]. */
-final class Opening {
+public final class Opening {
     private Opening() {}
 
     /**
@@ -23,6 +25,15 @@ final class Opening {
         MapSettings map = ((CatalogAction.CreateMap) creation).settings();
         return new CatalogAction.CreateMap(
                 new MapSettings(map.name(), map.keyCodec(), map.keyClasses(), map.valueCodec(), map.valueClasses()));
+    }
+
+    /** Reduces the creation of an object that exists, which would otherwise add settings to it [K8]. Returns any other action unchanged. */
+    public static Action ofExisting(Action action, CatalogView catalog) {
+        if (action instanceof CatalogAction.CreateQueue create) {
+            QueueProfile existing = catalog.queue(create.settings().name());
+            return existing == null ? action : of(action, existing.settings());
+        }
+        return action instanceof CatalogAction.CreateMap create && catalog.map(create.settings().name()) != null ? of(action, null) : action;
     }
 
     /** Whether a creation has a value that an existing object would adopt. */

@@ -3,6 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridException;
+import io.ngrid.api.Names;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
@@ -15,14 +16,17 @@ import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
-import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.CatalogView;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.selector.Condition;
 import io.ngrid.spi.selector.SelectorCache;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +54,9 @@ public final class PublicationSelectors {
     /** A catch-up for which asynchronous publications wait, and the {@link #changes} that it covers. */
     private record Attempt(List<Prerequisite> end, long changes) {}
 
+    /** The topics whose views a client must get with the next catch-up, each with the count of {@link #changes} that has added it. */
+    private final Map<String, Long> unfollowed = new ConcurrentHashMap<>();
+
     private @Nullable Attempt attempt; // guarded by this
 
     public PublicationSelectors(GridClient client) {
@@ -61,10 +68,8 @@ public final class PublicationSelectors {
      * offers may become such offers, with their results. Any other action, and one that excludes nothing, is returned unchanged.
      */
     public Action apply(Action action) {
-        GridState state = client.state();
-        return state == null || state.subscriptions().byTopic().isEmpty()
-                ? action
-                : new Exclusions(this, state).addTo(action);
+        CatalogView catalog = client.catalog();
+ return catalog.hasSubscriptions() ? new Exclusions(this, catalog).addTo(action) : action;
     }
 
     /** An earlier release or a restore may have stored an invalid selector. It excludes nothing, so that it neither stops publishers nor loses elements. */
@@ -94,8 +99,7 @@ public final class PublicationSelectors {
             return;
         }
         String text = Objects.requireNonNull(selector(queue));
-        GridState state = client.state();
-        ReadOnlyQueue stored = state == null ? null : state.queue(queue.name());
+        QueueProfile stored = client.catalog().queue(queue.name());
         if (stored != null && text.equals(selector(stored.settings()))) {
             var _ = condition(queue);
             return;
@@ -112,9 +116,38 @@ public final class PublicationSelectors {
 
     /** Notes that the cluster has executed an action, so that the next {@link #catchUp} waits for a selector in it. Does not block. */
     void executed(Action definition) {
-        if (withSelector(definition) != null) {
-            changes.incrementAndGet();
+        QueueSettings subscription = withSelector(definition);
+        if (subscription != null) {
+            String topic = subscription.deliveries().topic();
+            changed(topic == null ? null : Names.ofTopic(topic));
         }
+    }
+
+    /** Notes that a handle may publish to a topic, so that a client's next {@link #catchUp} learns its selectors. Does not block. */
+    void opened(String name) {
+        if (Names.isTopic(name) && client.remote() != null && client.catalog().queue(name) == null) {
+            changed(name);
+        }
+    }
+
+    private synchronized void changed(@Nullable String topic) {
+        if (topic != null && client.remote() != null) {
+            unfollowed.put(topic, changes.get() + 1); // first, so that a catch-up for this change finds it
+        }
+        changes.incrementAndGet();
+    }
+
+    /** Completes once the catalog includes an entry. It fails with an {@link OverloadedException} if the replica behind it lags. */
+    private CompletableFuture<?> whenKnown(long index, long wanted, long lagNanos) {
+        RemoteViews remote = client.remote();
+        if (remote == null) {
+            return client.stateWatch().whenApplied(client::state, index, lagNanos);
+        }
+        return CompletableFuture.allOf(Map.copyOf(unfollowed).entrySet().stream()
+                .filter(topic -> topic.getValue() <= wanted)
+                .map(topic -> remote.follow(false, topic.getKey(), index, lagNanos)
+                        .thenRun(() -> unfollowed.remove(topic.getKey(), topic.getValue())))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Blocks until publishers know the selector, if any, of an action that the cluster has executed. A failure does not fail that action. */
@@ -145,7 +178,7 @@ public final class PublicationSelectors {
         }
         long index = ClusterCalls.readIndex(client, timeoutNanos);
         try {
-            client.stateWatch().awaitApplied(client::state, index, lagNanos);
+            StateWatch.join(whenKnown(index, wanted, lagNanos));
         } catch (OverloadedException e) {
             LOG.debug("Publishers use the subscriptions of a lagging replica", e);
         }
@@ -176,9 +209,7 @@ public final class PublicationSelectors {
         long lagNanos = Math.min(timeoutNanos / 2, MAX_LAG_NANOS);
         try {
             var _ = client.readIndex(timeoutNanos)
-                    .thenCompose(read -> client.stateWatch()
-                            .whenApplied(client::state, read.index(), lagNanos)
-                            .handle((state, lagging) -> state != null))
+                    .thenCompose(read -> whenKnown(read.index(), wanted, lagNanos).handle((_, lagging) -> lagging == null))
                     .whenComplete((current, error) -> end(started, error));
         } catch (RuntimeException | Error e) {
             end(started, e);

@@ -5,12 +5,13 @@ import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.map.MapState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.map.MapProfile;
+import io.ngrid.node.state.queue.QueueProfile;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
     record Lookup(GridClient client, boolean isMap, String name) {
         /** The settings as this node has applied them. */
         RecordedSettings local() {
-            return in(client.state());
+            return in(client.catalog());
         }
 
         /** The cheapest read of the queue or map. */
@@ -43,15 +44,11 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
         /** The local settings, or null. They are cheap to get, and are the same object until they change. */
         @Nullable
         Object localSettings() {
-            GridState state = client.state();
-            if (state == null) {
-                return null;
-            }
             if (isMap) {
-                MapState map = state.map(name);
+                MapProfile map = client.catalog().map(name);
                 return map == null ? null : map.settings();
             }
-            ReadOnlyQueue queue = state.queue(name);
+            QueueProfile queue = client.catalog().queue(name);
             return queue == null ? null : queue.settings();
         }
 
@@ -67,17 +64,17 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
 
         @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to result
         private void read(CompletableFuture<RecordedSettings> result, long firstIndex, long deadline) {
-            client.read(sizeQuery(), Math.max(1, deadline - System.nanoTime())).whenComplete((read, error) -> {
+            readAndFollow(Math.max(1, deadline - System.nanoTime())).whenComplete((read, error) -> {
                 if (error != null) {
-                    result.completeExceptionally(error);
+                    result.completeExceptionally(error instanceof CompletionException ? error.getCause() : error);
                     return;
                 }
                 long index = Math.min(firstIndex, read.index());
-                GridState state = client.state();
-                RecordedSettings found = in(state);
+                CatalogView catalog = client.catalog();
+ RecordedSettings found = in(catalog);
                 if (read.isUnknownName()) {
-                    result.complete(in(null));
-                } else if (state != null && state.appliedIndex() >= index && found.exists()) {
+                    result.complete(in(GridState.EMPTY));
+                } else if (catalog.indexOf(isMap, name) >= index && found.exists()) {
                     result.complete(found);
                 } else if (deadline - System.nanoTime() > 0) {
                     read(result, index, deadline); // paced by the round trip to the leader
@@ -89,35 +86,38 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
             });
         }
 
-        private RecordedSettings in(@Nullable GridState state) {
-            if (state != null && isMap && state.maps().containsKey(name)) {
-                return of(state.maps().get(name).get());
-            }
-            if (state != null && !isMap && state.queues().containsKey(name)) {
-                String owner = Objects.requireNonNullElse(
-                        state.queues().get(name).get().origin(), name);
-                return of(state, state.queues().get(owner).get());
+        private CompletableFuture<GridClient.ReadResult> readAndFollow(long timeoutNanos) {
+            CompletableFuture<GridClient.ReadResult> read = client.read(sizeQuery(), timeoutNanos);
+            RemoteViews remote = client.remote();
+            return remote == null
+                    ? read
+                    : read.thenCompose(answer -> remote.follow(isMap, name, answer.index(), timeoutNanos).thenApply(_ -> answer));
+        }
+
+        private RecordedSettings in(CatalogView catalog) {
+            MapProfile map = isMap ? catalog.map(name) : null;
+            QueueProfile owner = isMap ? null : catalog.ownerOf(name);
+            if (map != null) {
+                return of(map);
+            } else if (owner != null) {
+                return of(owner, catalog.isUsed(name));
             }
             return new RecordedSettings(isMap ? "map" : "queue", name, List.of(), List.of(), false);
         }
     }
 
-    private static RecordedSettings of(MapState map) {
+    private static RecordedSettings of(MapProfile map) {
         MapSettings settings = map.settings();
         return new RecordedSettings(
                 "map",
                 settings.name(),
                 List.of(settings.keyCodec(), settings.valueCodec()),
                 List.of(settings.keyClasses(), settings.valueClasses()),
-                map.size() > 0);
+                map.hasEntries());
     }
 
-    private static RecordedSettings of(GridState state, ReadOnlyQueue queue) {
-        QueueSettings settings = queue.settings();
-        String letters = queue.deadLetters();
-        boolean used = queue.offered() > 0
-                || queue.totalSize() > 0
-                || (letters != null && state.queues().get(letters).exists(dead -> dead.totalSize() > 0));
+    private static RecordedSettings of(QueueProfile queue, boolean used) {
+ QueueSettings settings = queue.settings();
         return new RecordedSettings(
                 queue.isTopic() ? "topic" : "queue",
                 queue.isTopic() ? Names.unqualified(settings.name()) : settings.name(),

@@ -3,7 +3,6 @@ package io.ngrid.node.client;
 import io.ngrid.node.client.GridClient.WriteResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.GridState;
 import io.ngrid.runtime.TraceHook;
 import io.ngrid.runtime.Tracing;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -53,8 +51,7 @@ public final class SendTrace {
 
     /** Returns the action with the headers of the spans, as far as they fit. It does not call the hook, so any thread can use it. */
     public Action addTo(Action action) {
-        GridState state = Objects.requireNonNullElse(client.state(), GridState.EMPTY);
-        return headers.isEmpty() ? action : TraceHeaders.add(action, headers, state);
+        return headers.isEmpty() ? action : TraceHeaders.add(action, headers, client.catalog());
     }
 
     /** Writes the action with the headers, and ends the spans. */

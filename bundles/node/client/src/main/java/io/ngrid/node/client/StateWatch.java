@@ -56,8 +56,13 @@ public final class StateWatch {
 
     /** Blocks until the published state includes an entry, ignoring interrupts. */
     public void awaitApplied(Supplier<@Nullable GridState> published, long index, long timeoutNanos) {
+        join(whenApplied(published, index, timeoutNanos));
+    }
+
+    /** Blocks for a future, ignoring interrupts, and throws its failure as it is. */
+    static void join(CompletableFuture<?> future) {
         try {
-            var _ = whenApplied(published, index, timeoutNanos).join();
+            var _ = future.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

@@ -3,6 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
@@ -15,15 +16,18 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Slice;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.RoomDemand;
 import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -51,13 +55,13 @@ final class TraceHeaders {
      *
      * @param headers those of each destination's span
      */
-    static Action add(Action action, Map<String, Map<String, String>> headers, GridState state) {
+    static Action add(Action action, Map<String, Map<String, String>> headers, CatalogView catalog) {
         int most = headers.values().stream().mapToInt(Map::size).max().orElse(0);
         for (int count = most; count > 0; count--) {
             int limit = count;
             Action traced =
                     map(action, (queue, body) -> withHeaders(body, headers.getOrDefault(queue, Map.of()), limit));
-            if (fits(traced, state)) {
+            if (fits(traced, catalog)) {
                 return traced;
             }
         }
@@ -86,10 +90,20 @@ final class TraceHeaders {
         return (long) header.getKey().length() + header.getValue().length();
     }
 
-    private static boolean fits(Action action, GridState state) {
+    private static boolean fits(Action action, CatalogView catalog) {
         return Payloads.size(action) <= Payloads.MAX_BYTES
-                && WriteCost.of(state, action).bytes() <= DistributedTopic.MAX_FAN_OUT_BYTES
-                && fitsCapacities(action, state);
+                && (catalog instanceof GridState state
+                        ? WriteCost.of(state, action).bytes() <= DistributedTopic.MAX_FAN_OUT_BYTES && fitsCapacities(action, state)
+                        : fitsEverywhere(action, catalog));
+    }
+
+    /** Without a replica, each publication counts for all subscriptions of its topic, and none as a duplicate. */
+    private static boolean fitsEverywhere(Action action, CatalogView catalog) {
+        Map<QueueSettings, Long> bytes = new HashMap<>();
+        offers(action).forEach(offer -> Stream.concat(Stream.ofNullable(catalog.queue(offer.queue())), catalog.subscriptionsOf(offer.queue()).stream())
+                .forEach(queue -> bytes.merge(queue.settings(), offer.bytes(), Long::sum)));
+        return bytes.values().stream().mapToLong(Long::longValue).sum() <= DistributedTopic.MAX_FAN_OUT_BYTES
+                && bytes.entrySet().stream().allMatch(queue -> queue.getValue() <= Objects.requireNonNullElse(queue.getKey().deliveries().capacityBytes(), Long.MAX_VALUE));
     }
 
     private static boolean fitsCapacities(Action action, GridState state) {

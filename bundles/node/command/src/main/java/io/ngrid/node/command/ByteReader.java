@@ -23,14 +23,40 @@ public final class ByteReader {
     private final int limit;
     private int position;
 
+    /** The list items that may still be read. The readers of one message share it. */
+    private final long[] itemsLeft;
+
     public ByteReader(byte[] buffer) {
         this(Slice.of(buffer));
     }
 
+    /** Creates a reader that refuses more than this number of list items, each of which takes far more heap than input. */
+    public ByteReader(byte[] buffer, long maxItems) {
+        this(Slice.of(buffer), new long[] {maxItems});
+    }
+
     ByteReader(Slice range) {
+        this(range, new long[] {Long.MAX_VALUE});
+    }
+
+    private ByteReader(Slice range, long[] itemsLeft) {
         this.buffer = range.data();
         this.position = range.from();
         this.limit = range.to();
+        this.itemsLeft = itemsLeft;
+    }
+
+    /** Returns a reader for a part of the same message. */
+    public ByteReader nested(byte[] part) {
+        return new ByteReader(Slice.of(part), itemsLeft);
+    }
+
+    private int items(long count) {
+        itemsLeft[0] -= Math.max(0, count);
+        if (itemsLeft[0] < 0) {
+            throw new IllegalArgumentException("too many items in one message, before byte " + position);
+        }
+        return (int) count;
     }
 
     public int remaining() {
@@ -155,7 +181,7 @@ public final class ByteReader {
     }
 
     public List<Long> longs() {
-        int count = length(Integer.MAX_VALUE);
+        int count = items(length(Integer.MAX_VALUE));
         if (count == 0) {
             return Collections.emptyList();
         }
@@ -173,7 +199,7 @@ public final class ByteReader {
     }
 
     public List<byte[]> arrays() {
-        int count = length(ByteWriter.MAX_COUNT);
+        int count = items(length(ByteWriter.MAX_COUNT));
         List<byte[]> values = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             values.add(bytes());
@@ -183,7 +209,7 @@ public final class ByteReader {
 
     /** Reads {@code count} items, each of which takes at least one byte. */
     public <T> List<T> list(long count, Function<ByteReader, T> item) {
-        List<T> items = new ArrayList<>((int) Math.max(0, Math.min(count, remaining())));
+        List<T> items = new ArrayList<>(items(Math.clamp(count, 0, remaining())));
         for (long i = 0; i < count; i++) {
             items.add(item.apply(this));
         }
@@ -203,7 +229,7 @@ public final class ByteReader {
 
     /** Reads one or more bodies without copying them. */
     PackedBodies elements() {
-        int count = length(ByteWriter.MAX_COUNT);
+        int count = items(length(ByteWriter.MAX_COUNT));
         if (count == 0) {
             throw new IllegalArgumentException("empty list of elements, before byte " + position);
         }

@@ -159,7 +159,11 @@ public final class CommandCodec {
      * @throws IllegalArgumentException if it is malformed
      */
     public static Command decode(byte[] payload) {
-        ByteReader in = new ByteReader(payload);
+        return decode(new ByteReader(payload));
+    }
+
+    /** Like {@link #decode(byte[])}, for all that a reader has. */
+    public static Command decode(ByteReader in) {
         in.version("command", VERSION);
         Command command = read(in);
         in.end();

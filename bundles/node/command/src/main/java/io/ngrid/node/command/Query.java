@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.api.ElementState;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A read of the replicated state. The response is an {@link Answer}. */
@@ -23,7 +24,7 @@ public sealed interface Query {
                     BrowseAfter _,
                     Paused _,
                     QueueInfo _,
-                    StackTrace _ -> false;
+                    StackTrace _, Remembers _ -> false;
             case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _ -> true;
         };
     }
@@ -110,6 +111,9 @@ public sealed interface Query {
      * @param queue the source queue or the dead-letter queue
      */
     record StackTrace(String queue, long sequence) implements OnQueue {}
+
+    /** Whether a queue or topic remembers a deduplication key, as an {@link Answer.Count} of 1 or 0. Requires feature level 16. */
+    record Remembers(String queue, UUID key) implements OnQueue {}
 
     /** The value of a key, as an {@link Answer.Value}. */
     record Get(String map, byte[] key) implements OnMap {

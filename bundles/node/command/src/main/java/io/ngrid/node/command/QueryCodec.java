@@ -22,6 +22,7 @@ public final class QueryCodec {
     private static final int STACK_TRACE = 16;
     private static final int SMALL_MAP = 17;
     private static final int HEAD = 18;
+    private static final int REMEMBERS = 19;
 
     private QueryCodec() {}
 
@@ -95,6 +96,11 @@ public final class QueryCodec {
                 out.string(trace.queue());
                 out.varint(trace.sequence());
             }
+            case Query.Remembers remembers -> {
+                out.u8(REMEMBERS);
+                out.string(remembers.queue());
+                out.uuid(remembers.key());
+            }
             case Query.Head head -> {
                 out.u8(HEAD);
                 out.string(head.queue());
@@ -150,6 +156,7 @@ public final class QueryCodec {
             case LETTERS -> new Query.DeadLetters(in.string(), in.varint(), in.integer());
             case STACK_TRACE -> new Query.StackTrace(in.string(), in.varint());
             case HEAD -> new Query.Head(in.string());
+            case REMEMBERS -> new Query.Remembers(in.string(), in.uuid());
             case PAUSED -> new Query.Paused(in.string());
             case DRAINABLE -> new Query.Drainable(in.string());
             case DELAYED -> new Query.Delayed(in.string(), in.bool(), in.varint(), in.integer());

@@ -6,6 +6,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.StorageId;
@@ -38,6 +39,16 @@ public final class SettingsCodec {
 
     static boolean isExtended(MapSettings settings) {
         return Settings.MAP.level(settings) > ReplayLevels.FIRST;
+    }
+
+    /** Omits the settings that a release with this feature level cannot read. */
+    public static <S> S knownAt(int level, SettingsTable<S> table, S settings) {
+        if (level >= FeatureLevel.LATEST) { return settings; }
+ S known = settings;
+        for (Setting<S, ?> setting : table.optional()) {
+            known = setting.level(settings) > level ? setting.with(known, null) : known;
+        }
+        return known;
     }
 
     /** Writes the extended format only if {@link #isExtended(QueueSettings)}. */

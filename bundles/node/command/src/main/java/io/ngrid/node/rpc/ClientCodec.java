@@ -33,6 +33,8 @@ public final class ClientCodec {
     private static final int DECLINE = 5;
     private static final int BATCH = 6;
     private static final int READ_IN_EPOCH = 15;
+    private static final int RESUME = 16;
+    private static final int CLOSE = 17;
 
     private static final int OPENED = 1;
     private static final int EXECUTED = 2;
@@ -67,7 +69,13 @@ public final class ClientCodec {
      * @throws IllegalArgumentException if any of them is malformed
      */
     public static List<Request> decodeRequests(byte[] body) {
-        return split(body, ClientCodec::decodeRequest);
+        return decodeRequests(body, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #decodeRequests(byte[])}, with a limit on the items in all their lists. */
+    public static List<Request> decodeRequests(byte[] body, long maxItems) {
+        ByteReader message = new ByteReader(body, maxItems);
+        return split(body, part -> decodeRequest(part, message.nested(part)));
     }
 
     /**
@@ -79,7 +87,7 @@ public final class ClientCodec {
         return split(body, ClientCodec::decodeResponse);
     }
 
-    private static <T> List<T> split(byte[] body, Function<byte[], T> decoder) {
+    static <T> List<T> split(byte[] body, Function<byte[], T> decoder) {
         ByteReader in = new ByteReader(body);
         if (in.u8() != VERSION || in.u8() != JOINED) {
             return List.of(decoder.apply(body));
@@ -104,7 +112,10 @@ public final class ClientCodec {
      * @throws IllegalArgumentException if it is malformed
      */
     public static Request decodeRequest(byte[] body) {
-        ByteReader in = new ByteReader(body);
+        return decodeRequest(body, new ByteReader(body));
+    }
+
+    private static Request decodeRequest(byte[] body, ByteReader in) {
         in.version("client request", VERSION);
         int code = in.u8();
         return switch (code) {
@@ -123,8 +134,10 @@ public final class ClientCodec {
                 new Request.Read(in.uuid(), in.varint(), in.varint(), in.varint(), QueryCodec.read(in), in.varint());
             case INTEREST -> new Request.Interest(in.string(), in.bool(), in.integer());
             case DECLINE -> new Request.Decline(in.string(), in.bool(), in.varint());
-            case BATCH -> Request.Batch.of(in.bytes());
-            case CommandCodec.SHARED_BATCH -> Request.Batch.of(body);
+            case BATCH -> Request.Batch.of(in.bytes(), in);
+            case CommandCodec.SHARED_BATCH -> Request.Batch.of(body, in);
+            case RESUME -> new Request.Resume(in.uuid());
+            case CLOSE -> new Request.Close(in.uuid());
             default -> throw new IllegalArgumentException("unknown client request code " + code);
         };
     }
@@ -155,6 +168,14 @@ public final class ClientCodec {
                 }
             }
             case Request.Open open -> writeHeader(out, OPEN, open.session(), open.start());
+            case Request.Resume resume -> {
+                out.u8(RESUME);
+                out.uuid(resume.session());
+            }
+            case Request.Close close -> {
+                out.u8(CLOSE);
+                out.uuid(close.session());
+            }
             case Request.Interest interest -> {
                 out.u8(INTEREST);
                 out.string(interest.queue());

@@ -1,6 +1,7 @@
 package io.ngrid.node.rpc;
 
 import io.ngrid.node.command.Action;
+import io.ngrid.node.command.ByteReader;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.Query;
@@ -8,6 +9,7 @@ import io.ngrid.node.command.QueueAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The body of a CLIENT_REQUEST, sent by a node's proxy to the leader. */
 public sealed interface Request {
@@ -22,6 +24,11 @@ public sealed interface Request {
         return OVERHEAD_BYTES;
     }
 
+    /** The session that it names, if any. */
+    default @Nullable UUID session() {
+        return null;
+    }
+
     /** The number of operations in it, for the purpose of limits. */
     default int operations() {
         return 1;
@@ -33,6 +40,12 @@ public sealed interface Request {
      * @param start the node's start number
      */
     record Open(UUID session, long start) implements Request {}
+
+    /** Takes the place of an {@link Open} for a client whose session is confirmed. It never creates the session [K2]. */
+    record Resume(UUID session) implements Request {}
+
+    /** Ends the session of a client. The response has the sequence 0. */
+    record Close(UUID session) implements Request {}
 
     /**
      * A write.
@@ -78,10 +91,19 @@ public sealed interface Request {
         }
 
         static Batch of(byte[] payload) {
-            if (CommandCodec.decode(payload) instanceof Command.Batch command) {
+            return of(payload, new ByteReader(payload));
+        }
+
+        static Batch of(byte[] payload, ByteReader message) {
+            if (CommandCodec.decode(message.nested(payload)) instanceof Command.Batch command) {
                 return new Batch(command, payload);
             }
             throw new IllegalArgumentException("a batch request contains a command that is not a batch");
+        }
+
+        @Override
+        public UUID session() {
+            return command.session();
         }
 
         /** Splits the batch into its writes. */

@@ -148,7 +148,10 @@ public sealed interface Response {
         /** The node is stopping. */
         CLOSED(4),
         /** The leader's disk is full or nearly full [D3]. */
-        STORAGE_FULL(5);
+        STORAGE_FULL(5),
+
+        /** The user of a client lacks a permission [K5]. */
+        DENIED(6);
 
         private final int code;
 

@@ -13,6 +13,10 @@ import io.ngrid.spi.transport.TransportOptions;
 public record SizeLimits(int frameBytes) {
     public static final SizeLimits DEFAULT = new SizeLimits(TransportOptions.DEFAULT_MAX_FRAME_BYTES);
 
+    public ClientLimits clients() {
+        return new ClientLimits(this);
+    }
+
     /** The elements, keys and values of one call. */
     public int payloadBytes() {
         return scaled(Action.MAX_BYTES);

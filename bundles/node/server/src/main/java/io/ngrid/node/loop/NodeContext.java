@@ -21,6 +21,7 @@ import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.loop.status.StopCondition;
 import io.ngrid.node.metrics.NodeMeters;
+import io.ngrid.node.rpc.RelayMessage;
 import io.ngrid.node.settings.Backpressure;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.Member;
@@ -65,6 +66,7 @@ final class NodeContext implements ProxyLink.Host {
     final LeadershipTransferTracker transfers;
     final UpgradeCoordinator upgrades;
     final MembershipController membership;
+    final RelayTraffic relays;
 
     /** Receives management messages on the event loop, and must not block. */
     volatile BiConsumer<NodeId, byte[]> management = (from, body) -> {};
@@ -101,6 +103,7 @@ final class NodeContext implements ProxyLink.Host {
                 connections,
                 now());
         membership = new MembershipController(config, configuredPeers, connections, peers, learners::reports, now());
+ relays = new RelayTraffic(this, dependencies.limits());
     }
 
     /** Opens the storage, and creates the client proxy, whose session depends on the storage's start counter. */
@@ -197,6 +200,11 @@ final class NodeContext implements ProxyLink.Host {
             meters.sent(to, request, this::now);
         }
         return sent;
+    }
+
+    @Override
+    public void relay(Member relay, RelayMessage.ToRelay message, boolean hasData, Runnable accepted) {
+        relays.send(relay, message, hasData, accepted);
     }
 
     /** Closes a connection. Nothing more is sent on it. */

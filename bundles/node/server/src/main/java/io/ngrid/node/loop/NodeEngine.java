@@ -16,6 +16,7 @@ import io.ngrid.node.client.session.PendingCall;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
+import io.ngrid.node.loop.relay.Relay;
 import io.ngrid.node.loop.status.CatalogChanges;
 import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.metrics.NodeMeters;
@@ -195,7 +196,8 @@ public final class NodeEngine implements EventLoopClient.Inbox {
      */
     public boolean retire() {
         return loop.execute(() -> {
-            node.transfers.beginShutdown(node.group(), node.now());
+            node.relays.relay.retire("node " + node.config.nodeId() + " is closing");
+ node.transfers.beginShutdown(node.group(), node.now());
             if (storageOpened) {
                 node.learners.close();
             } else {
@@ -282,16 +284,19 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         }
         tickIfDue(proxy, now);
         next = Math.min(next, link.tick());
-        for (int i = 0; i < MAX_LOCAL_ROUNDS && (i == 0 || link.hasLocalWork()); i++) {
+ if (status() != null) { node.relays.beginTurn(link); }
+        for (int i = 0; i < MAX_LOCAL_ROUNDS && (i == 0 || hasLocalWork()); i++) {
             // The receive that an offer wakes on this node joins the offer's batch, and so its fsync [S5].
-            for (int step = 0; step < WAKE_STEPS && (step == 0 || link.hasLocalWork()); step++) {
-                link.drain();
+            for (int step = 0; step < WAKE_STEPS && (step == 0 || hasLocalWork()); step++) {
+ link.drain();
+ node.relays.drain();
             }
             if (group != null) {
                 group.endTurn(now);
             }
         }
         link.flush();
+ next = Math.min(next, node.relays.endTurn(now, BACKPRESSURE_RETRY_NANOS));
         removedPeers.tick(identity.removed(), supervisor.leader(), now);
         departedPeers.tick(identity.voters(), now);
         next = Math.min(next, proxy.nextTickNanos());
@@ -309,6 +314,10 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         NodeStatus status = status();
         proxy.onQuorum(status != null && StatusBuilder.canServe(status));
         return Math.min(next, node.status.deadlineNanos());
+    }
+
+    private boolean hasLocalWork() {
+        return node.link().hasLocalWork() || node.relays.hasLocalWork();
     }
 
     private static void tickIfDue(ClientProxy proxy, long now) {
@@ -368,6 +377,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     @Override
     public int level() {
         return node.published.level();
+    }
+
+    /** The relay of this node's clients. Only {@link Relay#connect} is thread-safe. */
+    public Relay relay() {
+        return node.relays.relay;
     }
 
     /** The source of the map changes that this node applies. */

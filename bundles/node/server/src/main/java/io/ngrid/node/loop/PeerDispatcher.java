@@ -2,6 +2,7 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.PeerAddress;
 import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.RelayCodec;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
@@ -21,6 +22,7 @@ import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.Relayed;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
@@ -147,6 +149,7 @@ final class PeerDispatcher implements TransportListener {
         node.status.disconnected(peer.node(), node.now());
         node.membership.onConnectionChange(peer, node.now());
         node.link().disconnected(peer);
+ node.relays.disconnected(peer);
         supervisor.formation.handle(new FormationEvent.Disconnected(peer));
         if (node.group() != null) {
             node.group().disconnected(peer, node.now());
@@ -203,6 +206,8 @@ final class PeerDispatcher implements TransportListener {
             case ClientResponse response ->
                 decoder.decode(from, response.body(), ClientCodec::decodeResponses, now)
                         .ifPresent(responses -> responses.forEach(link::handleResponse));
+            case Relayed relayed ->
+                decoder.decode(from, relayed.body(), RelayCodec::decode, now).ifPresent(all -> all.forEach(each -> node.relays.received(from, each)));
             case ReplicationRequest request
             when node.group() != null && supervisor.memoryGate.declines(request, node.group()) ->
                 node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);

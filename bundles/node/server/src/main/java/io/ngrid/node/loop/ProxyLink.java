@@ -2,6 +2,7 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.session.ClientProxy;
+import io.ngrid.node.client.session.CompletionQueue;
 import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.client.session.ReplicaBodies;
 import io.ngrid.node.command.Action;
@@ -9,9 +10,12 @@ import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.leader.ResponseEncoder;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Outbox;
+import io.ngrid.node.rpc.RelayMessage;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
@@ -52,6 +56,9 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
         UUID newUuid();
 
+        /** See {@link LeaderRequests.Out#relay}. */
+        void relay(Member relay, RelayMessage.ToRelay message, boolean hasData, Runnable accepted);
+
         /** The feature level that this node has applied. */
         int level();
 
@@ -80,13 +87,14 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private long generation;
     private String unavailableReason = "";
     private boolean outOfService;
+    private long changes;
 
     ProxyLink(Host node, SizeLimits limits, FlowLimits flow, Connections connections, Lane callback, long start) {
         this.limits = limits;
         this.requests = new Outbox(limits, this::sendToLeader);
         this.connections = connections;
         this.node = node;
-        this.completions = new CompletionQueue(callback);
+        this.completions = new CompletionQueue(callback::execute);
         this.batches = new WriteBatcher(limits, this::sendNow);
         this.proxy = new ClientProxy(node.newUuid(), start, limits, flow, this, node.now());
         this.replicaBodies = new ReplicaBodies(new ReplicaHost());
@@ -94,6 +102,16 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
 
     ClientProxy proxy() {
         return proxy;
+    }
+
+    /** The leader if it is this node or is connected. */
+    @Nullable NodeId leader() {
+        return leader;
+    }
+
+    /** Increases whenever the leader, its epoch or the connection to it changes. */
+    long changes() {
+        return changes;
     }
 
     /** Notifies the proxy when the leader, or the connection to the leader, has changed. */
@@ -117,7 +135,8 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
             if (node.self().node().equals(leader) && !node.self().node().equals(reachable)) {
                 proxy.onLeadershipLost();
             }
-            leader = reachable;
+            changes++;
+ leader = reachable;
             epoch = newEpoch;
             generation = newGeneration;
             unavailableReason = reason;
@@ -280,7 +299,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
         } else if (isReachable(to)) {
             boolean batchable = response instanceof Response.Answered;
             Responses unsent = responses.computeIfAbsent(to, member -> new Responses(outbox(member), outbox(member)));
-            boolean hasData = hasData(response);
+            boolean hasData = ResponseEncoder.hasData(response);
             if (!hasData) {
                 unsent.data.flush(); // it overtakes only those that wait for the send buffer
             }
@@ -292,26 +311,13 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     }
 
     @Override
-    public boolean isReachable(Member to) {
-        return to.equals(node.self()) || connections.isConnected(to);
+    public void relay(Member relay, RelayMessage.ToRelay message, boolean hasData, Runnable accepted) {
+        node.relay(relay, message, hasData, accepted);
     }
 
-    private static boolean hasData(Response response) {
-        return switch (response) {
-            case Response.Executed executed -> !executed.bodies().isEmpty();
-            case Response.Answered _, Response.Part _ -> true;
-            case Response.Abridged _ -> true; // it must not overtake the earlier parts of its result
-            case Response.Results _,
-                    Response.Opened _,
-                    Response.Unreadable _,
-                    Response.ReadEmpty _,
-                    Response.Settled _,
-                    Response.Gap _,
-                    Response.SessionUnknown _,
-                    Response.NotExecuted _,
-                    Response.NotAnswered _,
-                    Response.Wake _ -> false;
-        };
+    @Override
+    public boolean isReachable(Member to) {
+        return to.equals(node.self()) || connections.isConnected(to);
     }
 
     private Outbox outbox(Member to) {

@@ -13,6 +13,7 @@ import io.ngrid.node.loop.leader.LeaderScript;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.metrics.NodeMeters;
 import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.RelayMessage;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
@@ -263,6 +264,11 @@ class ProxyLinkTest {
         @Override
         public String olderNodes() {
             return "";
+        }
+
+        @Override
+        public void relay(Member relay, RelayMessage.ToRelay message, boolean hasData, Runnable accepted) {
+            throw new AssertionError("no client has a route");
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.BatchGrowth;
 import io.ngrid.node.state.queue.DeliveryLimits;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.Growth;
 import io.ngrid.runtime.LimitedPrefetch;
@@ -16,23 +17,25 @@ import org.jspecify.annotations.Nullable;
 public final class DeliveryPredictions {
     private DeliveryPredictions() {}
 
-    public static QueueTraits traits(@Nullable GridState replica, DeliveryRef id, int attempt) {
-        ReadOnlyQueue queue = replica == null ? null : replica.queue(id.queue());
-        if (replica == null || queue == null) {
+    /** @param replica null in a client, which knows only whether the queue had a backlog a moment ago */
+    public static QueueTraits traits(CatalogView catalog, @Nullable GridState replica, DeliveryRef id, int attempt) {
+        QueueProfile queue = catalog.queue(id.queue());
+        if (queue == null) {
             return QueueTraits.UNKNOWN;
         }
-        LimitedPrefetch.Limit limit = limit(replica, queue, id.queue());
+        ReadOnlyQueue local = replica == null ? null : replica.queue(id.queue());
+        LimitedPrefetch.Limit limit = limit(catalog, queue, id.queue());
         return new QueueTraits(
                 limit,
                 queue.hasConcurrentKeys(),
                 queue.deliversAloneAfter(attempt - 1),
                 queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries(),
-                hasBacklog(replica, queue, id, attempt),
+                replica == null || local == null ? catalog.hasBacklog(id.queue()) : hasBacklog(replica, local, id, attempt),
                 limit == LimitedPrefetch.Limit.NONE && !queue.usesPriorities() && queue.maxDeliveries() != 1,
-                ExpectedElements.ignoresAcks(replica, id.queue()));
+                replica != null && ExpectedElements.ignoresAcks(replica, id.queue()));
     }
 
-    private static LimitedPrefetch.Limit limit(GridState replica, ReadOnlyQueue queue, String name) {
+    private static LimitedPrefetch.Limit limit(CatalogView catalog, QueueProfile queue, String name) {
         if (!DeliveryLimits.applyTo(queue)) {
             return LimitedPrefetch.Limit.NONE;
         } else if (queue.isFair()) {
@@ -41,7 +44,7 @@ public final class DeliveryPredictions {
         } else if (DeliveryLimits.rate(queue) == null) {
             return LimitedPrefetch.Limit.IN_FLIGHT;
         }
-        return ExpectedElements.limitsInFlight(replica, name) ? LimitedPrefetch.Limit.BOTH : LimitedPrefetch.Limit.RATE;
+        return ExpectedElements.limitsInFlight(catalog, name) ? LimitedPrefetch.Limit.BOTH : LimitedPrefetch.Limit.RATE;
     }
 
     private static boolean hasBacklog(GridState replica, ReadOnlyQueue queue, DeliveryRef id, int attempt) {

@@ -622,6 +622,10 @@ final class Execution {
         if (sessions.containsKey(command.session())) {
             return new Outcome.Opened(command.session());
         }
+        if (command.owner().isClient()) { // [K2] a client opens each session once, and has no starts
+            sessions = sessions.put(command.session(), SessionState.open(command.owner(), command.start()));
+            return new Outcome.Opened(command.session());
+        }
         if (ended.containsKey(command.session()) || isSuperseded(command)) {
             // [S2] its operations may have been executed, and their results are gone
             return new Outcome.SessionUnknown();
@@ -654,7 +658,11 @@ final class Execution {
             return new Outcome.SessionUnknown();
         }
         end(id, session);
-        ended = ended.put(id, new EndedSession(session.owner().storage(), session.start()));
+        if (session.owner().isClient()) { // [K2]
+            new LockExecution(this, now).leaveQueues(session.owner().node().value());
+        } else {
+            ended = ended.put(id, new EndedSession(session.owner().storage(), session.start()));
+        }
         return new Outcome.Executed(new Result.Done());
     }
 

@@ -8,6 +8,7 @@ import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.settings.Settings;
 import java.util.List;
@@ -45,8 +46,8 @@ public final class ExpectedElements {
     }
 
     /** Whether a queue is known to have {@code in.flight.max} [Q56]. */
-    public static boolean limitsInFlight(@Nullable GridState state, String name) {
-        ReadOnlyQueue queue = state == null ? null : state.queue(name);
+    public static boolean limitsInFlight(CatalogView catalog, String name) {
+ QueueProfile queue = catalog.queue(name);
         return queue != null && Settings.IN_FLIGHT_MAX.isSet(queue.settings().deliveries());
     }
 

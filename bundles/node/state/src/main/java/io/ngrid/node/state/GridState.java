@@ -1,10 +1,8 @@
 package io.ngrid.node.state;
 
-import io.ngrid.api.MapSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.ByteKey;
-import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.MapAction;
@@ -21,6 +19,7 @@ import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
 import io.ngrid.node.state.queue.Backlog;
 import io.ngrid.node.state.queue.Deduplication;
+import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.Held;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
@@ -79,7 +78,7 @@ public record GridState(
         long hash,
         long mapsMemory,
         Subscriptions subscriptions)
-        implements StateView {
+        implements StateView, CatalogView {
 
     /** The state before the first entry. */
     public static final GridState EMPTY = new GridState(
@@ -256,6 +255,7 @@ public record GridState(
         return configuration == null ? ReplayLevels.FIRST : configuration.level();
     }
 
+    @Override
     public @Nullable ReadOnlyQueue queue(String name) {
         return queues.get(name).getOrNull();
     }
@@ -265,18 +265,61 @@ public record GridState(
         return queue.deadLetters() == null ? queue : Objects.requireNonNull(queue(queue.deadLetters()));
     }
 
-    /** The subscriptions of a topic, by its qualified name, in alphabetical order. Empty for any other name. */
+    
+    @Override
     public List<ReadOnlyQueue> subscriptionsOf(String topic) {
         return Subscriptions.lookUp(subscriptions.names(topic), this::queue);
     }
 
-    /** Like {@link #subscriptionsOf}, but only those with a selector. It does not visit those with conditions on headers. */
+    /** It does not visit the subscriptions with conditions on headers. */
+    @Override
     public List<ReadOnlyQueue> subscriptionsWithSelectors(String topic) {
         return Subscriptions.lookUp(subscriptions.withSelectors(topic), this::queue);
     }
 
+    @Override
     public @Nullable MapState map(String name) {
         return maps.get(name).getOrNull();
+    }
+
+    @Override
+    public @Nullable ReadOnlyQueue ownerOf(String name) {
+        ReadOnlyQueue queue = queue(name);
+        String origin = queue == null ? null : queue.origin();
+        return origin == null ? queue : queue(origin);
+    }
+
+    @Override
+    public boolean isUsed(String name) {
+        ReadOnlyQueue owner = ownerOf(name);
+        return owner != null && (owner.offered() > 0 || owner.totalSize() > 0 || deadLettersOf(owner).totalSize() > 0);
+    }
+
+    @Override
+    public boolean hasSubscriptions() {
+        return !subscriptions.byTopic().isEmpty();
+    }
+
+    @Override
+    public long indexOf(boolean isMap, String name) {
+        return appliedIndex;
+    }
+
+    @Override
+    public long changedIndex() {
+        return tombstones.changedIndex();
+    }
+
+    @Override
+    public long pausedAfter(String name) {
+        ReadOnlyQueue queue = queue(name);
+        return queue != null && queue.isPaused() ? queue.totals().receipts() : 0;
+    }
+
+    @Override
+    public boolean hasBacklog(String name) {
+        ReadOnlyQueue queue = queue(name);
+        return queue != null && queue.available() > 1 && !DeliveryLimits.applyTo(queue);
     }
 
     /** The value of a key, or null if the key or its map does not exist. */
@@ -293,22 +336,6 @@ public record GridState(
 
     private @Nullable SessionState session(UUID id) {
         return sessions.get(id).getOrNull();
-    }
-
-    /**
-     * Whether a creation would be a no-op. A true result remains valid until {@link Tombstones#changedIndex} increases,
-     * because settings otherwise change only by the addition of classes.
-     *
-     * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
-     */
-    public boolean hasCreated(Action creation) {
-        if (creation instanceof CatalogAction.CreateQueue queue) {
-            ReadOnlyQueue existing = queue(queue.settings().name());
-            return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), queue.settings());
-        }
-        MapSettings requested = ((CatalogAction.CreateMap) creation).settings();
-        MapState existing = map(requested.name());
-        return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), requested);
     }
 
     /**

@@ -140,6 +140,21 @@ final class LockExecution {
         return new Result.Locked(lock.token(), remainingNanos(lock));
     }
 
+    /** Removes a client from the queues of all locks. The locks that it holds stay until their leases end. */
+    void leaveQueues(String client) {
+        execution.heldLocks().byName().forEach((name, lock) -> {
+            if (lock.queue().nodes().contains(client)) {
+                LockState left = lock.with(lock.queue().without(client));
+                Locks locks = execution.heldLocks();
+                if (!lock.isReleased()) {
+                    execution.store(locks.with(name, left));
+                } else {
+                    execution.store(left.queue().isEmpty() ? locks.without(name) : locks.with(name, left.releasedAt(now)));
+                }
+            }
+        });
+    }
+
     private long remainingNanos(LockState lock) {
         return Math.max(lock.deadline(), execution.expiry().graceEnd()) - now;
     }

@@ -7,6 +7,7 @@ import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result.Reason;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.node.state.queue.Turns;
 import java.util.ArrayList;
@@ -89,6 +90,7 @@ final class QueryEvaluator {
             case Query.Chosen chosen -> ElementQueries.chosen(state, queue, chosen);
             case Query.StackTrace _ -> new Answer.Value(null, 0); // PendingReasons adds it
 
+            case Query.Remembers remembers -> new Answer.Count(Deduplication.remembers(queue, remembers.key()) ? 1 : 0);
             case Query.Paused _ -> new Answer.Count(queue.isPaused() ? 1 : 0);
             case Query.Deliveries _ -> DeliveryQueries.deliveries(state, queue);
             case Query.DeadLetters letters -> DeliveryQueries.letters(state, queue, letters);

@@ -5,6 +5,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient.WriteResult;
@@ -56,6 +57,9 @@ final class Acquisition {
     private boolean uncertain;
 
     private long yieldNanos;
+
+    /** Set by the first refusal, so that a free lock costs a client no view. */
+    private @Nullable Runnable unfollow;
     /** Null for a caller that takes a free lock without regard to other waiters. */
     private LockTurns.@Nullable Turn turn;
 
@@ -156,6 +160,10 @@ final class Acquisition {
                 runtime.releases.abandon(action, call, uncertain);
             }
             throw e;
+        } finally {
+            if (unfollow != null) {
+                unfollow.run();
+            }
         }
     }
 
@@ -181,7 +189,8 @@ final class Acquisition {
             } else if (last || (request instanceof LockAction.Acquire && deadline - System.nanoTime() <= 0)) {
                 return null;
             }
-            long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
+            unfollow = unfollow == null ? runtime.follow(action.lock()) : unfollow;
+ long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
             runtime.waiters.await(
                     action.lock(),
                     lock -> !lock.equals(before) && isWorthTrying(request, lock),
@@ -270,7 +279,7 @@ final class Acquisition {
             }
             error.fillInStackTrace(); // show the caller's stack, not the event loop's
             uncertain |= error instanceof OutcomeUnknownException;
-            if (error instanceof NodeClosedException || error instanceof StorageFullException) {
+            if (error instanceof NodeClosedException || error instanceof StorageFullException || error instanceof PermissionDeniedException) {
                 throw error;
             }
             throw new Outage(error);

@@ -2,6 +2,7 @@ package io.ngrid.node.client.lock;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.RemoteViews;
 import io.ngrid.runtime.LeaseTimer;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.callback.TaskTimer;
@@ -52,6 +53,12 @@ final class LockRuntime {
         Thread thread = Threads.daemon("ngrid-" + node + "-" + name, body);
         thread.setContextClassLoader(LockRuntime.class.getClassLoader());
         return thread;
+    }
+
+    /** Makes the {@link #waiters} see a lock, until the result is run. A node sees all locks anyway. */
+    Runnable follow(String lock) {
+        RemoteViews remote = client.remote();
+        return remote == null ? () -> {} : remote.followLock(lock);
     }
 
     /** Schedules a task that does not block. */

@@ -7,7 +7,7 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.Locks;
 import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.view.BrokenLock;
 import io.ngrid.spi.view.OverdueSingleton;
@@ -52,9 +52,9 @@ public final class NodeLocks {
         this.runtime = new LockRuntime(node, client, timeoutNanos, threads, leaseClock);
     }
 
-    /** Reports a state in which locks have changed. Does not block. */
-    public void changed(GridState state) {
-        runtime.waiters.changed(state.locks());
+    /** Reports that locks have changed. A client reports only those that it follows. Does not block. */
+    public void changed(Locks locks) {
+ runtime.waiters.changed(locks);
     }
 
     /**

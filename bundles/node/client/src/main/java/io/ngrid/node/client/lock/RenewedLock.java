@@ -44,6 +44,7 @@ final class RenewedLock implements HeldLock {
     private Runnable onEnd = NOTHING;
     private TaskTimer.@Nullable Task renewal;
     private TaskTimer.@Nullable Task nextCheck;
+    private @Nullable Runnable unfollow;
     private boolean lost;
     private boolean released;
 
@@ -109,7 +110,15 @@ final class RenewedLock implements HeldLock {
         } else if (runtime.waiters.isBroken(name, token)) {
             loseUnexpectedly("an operator has broken it");
         } else {
+            follow();
             scheduleCheck();
+        }
+    }
+
+    /** A client sees a break only in the lock's view, which a short hold does not need. */
+    private synchronized void follow() {
+        if (unfollow == null && !lost && !released) {
+            unfollow = runtime.follow(name);
         }
     }
 
@@ -180,6 +189,10 @@ final class RenewedLock implements HeldLock {
 
     private Runnable end() {
         cancelTimers();
+        if (unfollow != null) {
+            unfollow.run();
+            unfollow = null;
+        }
         Runnable ended = onEnd;
         onEnd = NOTHING;
         return ended;

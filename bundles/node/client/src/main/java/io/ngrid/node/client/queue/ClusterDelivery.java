@@ -19,7 +19,7 @@ import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryPredictions;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.runtime.Growth;
 import io.ngrid.runtime.QueueTraits;
 import io.ngrid.runtime.RetryDelays;
@@ -160,7 +160,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public Standing standing() {
-        return lease.standing(client.state(), id);
+        Standing known = lease.standing(client.state(), id);
+        return known == Standing.HELD && client.remote() != null && client.catalog().pausedAfter(id.queue()) >= id.receipt() ? Standing.PAUSED : known;
     }
 
     @Override
@@ -221,7 +222,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public QueueTraits traits() {
-        return DeliveryPredictions.traits(client.state(), id, attempt);
+        return DeliveryPredictions.traits(client.catalog(), client.state(), id, attempt);
     }
 
     @Override
@@ -231,8 +232,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public boolean hasConcurrentKey() {
-        GridState state = client.state();
-        ReadOnlyQueue queue = state == null ? null : state.queue(id.queue());
+        QueueProfile queue = client.catalog().queue(id.queue());
         return queue != null && queue.hasConcurrentKeys();
     }
 
@@ -373,8 +373,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     /** A rejected dead letter would be ready again immediately and without limit, so it is returned with a backoff. */
     static DeliveryAction.Failing rejection(GridClient client, DeliveryRef id, int attempt, String reason) {
-        GridState state = client.state();
-        if (state == null || !state.isDeadLetterQueue(id.queue())) {
+        QueueProfile queue = client.catalog().queue(id.queue());
+ if (queue == null || queue.origin() == null) {
             return new DeliveryAction.Reject(id, reason);
         }
         Duration delay = RetryDelays.afterReturn(attempt, ThreadLocalRandom.current());

@@ -4,8 +4,7 @@ import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.DeliveryAction;
-import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.runtime.FailureReason;
 import io.ngrid.runtime.Passwords;
 import io.ngrid.runtime.StackTraceText;
@@ -27,9 +26,7 @@ final class FailureReports {
     /** Adds the stack trace to a failure, unless the cluster could not keep it. The reason then need not refer to a log. */
     private static DeliveryAction.Failing traced(
             GridClient client, DeliveryAction.Failing failure, @Nullable StackTraceText trace) {
-        GridState state = client.state();
-        ReadOnlyQueue queue =
-                state == null ? null : state.queue(failure.delivery().queue());
+        QueueProfile queue = client.catalog().queue(failure.delivery().queue());
         if (trace == null || queue == null || queue.deadLetters() == null) {
             return failure;
         }

@@ -21,6 +21,7 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.CodecUnavailableException;
 import io.ngrid.runtime.FailureReason;
@@ -214,7 +215,7 @@ final class QueueReceiver<E> {
         if (local != null && local.usesPriorities()) { // the newest are then not the last in delivery order
             samples.add(new Query.BrowseFrom(queue, newest, NEWEST_SAMPLE));
         }
-        if (local != null && local.held().blocked() > 0) {
+        if (local != null ? local.held().blocked() > 0 : client.remote() != null) {
             samples.add(new Query.Listing(queue, ElementState.DELAYED, 0, DecodeFailureGuard.PROBE_SIZE));
             samples.add(new Query.Listing(queue, ElementState.DELAYED, newest, NEWEST_SAMPLE));
         }
@@ -366,6 +367,10 @@ final class QueueReceiver<E> {
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */
     boolean isStrictlyOrdered() {
+        QueueProfile view = client.remote() == null ? null : client.catalog().queue(queue);
+        if (view != null) {
+            return view.isStrict();
+        }
         Result.Received received = lastReceived;
         GridState state = client.state();
         Query info = new Query.QueueInfo(queue);

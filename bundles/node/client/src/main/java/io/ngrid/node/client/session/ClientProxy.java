@@ -18,10 +18,12 @@ import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.SizeLimits;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * were all damaged is QUEUED again [D7]. There are no other transitions.
  */
 public final class ClientProxy {
+    /** Takes the place of a start number in the proxy of a client [K2]. */
+    public static final long CLIENT = -1;
+
     private static final long IDLE_NANOS = 3_600_000_000_000L;
     private static final GridClient.WriteResult TURN = new GridClient.WriteResult(new Result.Flag(true), List.of());
 
@@ -67,6 +72,11 @@ public final class ClientProxy {
         /** The state that this node has applied, if any. The proxy uses it only for predictions. */
         default @Nullable GridState replica() {
             return null;
+        }
+
+        /** See {@link GridClient#catalog}. */
+        default CatalogView catalog() {
+            return Objects.requireNonNullElse(replica(), GridState.EMPTY);
         }
 
         /** The feature level that this node has applied. */
@@ -109,7 +119,7 @@ public final class ClientProxy {
      * Creates a proxy without a leader. All times are monotonic.
      *
      * @param session the random ID of the first session
-     * @param start the node's start number
+     * @param start the node's start number, or {@link #CLIENT}
      */
     public ClientProxy(UUID session, long start, SizeLimits limits, FlowLimits flow, Out out, long nowNanos) {
         this.out = out;
@@ -257,7 +267,7 @@ public final class ClientProxy {
         }
         completer.renewOrphans(now);
         completer.backlog.onOutageEnded(lastId);
-        handshake.send(writes.session(), now);
+        sendHandshake();
         // Writes are sent only in an open session, because after a lost Open the leader would not know their
         // session.
         if (handshake.isOpen()) {
@@ -265,6 +275,22 @@ public final class ClientProxy {
         }
         reads.resendAll(writes.window());
         flush();
+    }
+
+    private void sendHandshake() {
+        if (handshake.needsNewSession()) {
+            writes.startSession(out.newSession());
+        }
+        handshake.send(writes.session(), now);
+    }
+
+    /** Ends the session of a client, which must make no further call. Returns false if there is no session or no leader. */
+    public boolean endSession() {
+        boolean possible = handshake.isOpen() && connection.leader() != null;
+        if (possible) {
+            out.send(new Request.Close(writes.session()));
+        }
+        return possible;
     }
 
     /** The answers of this node as the leader have crossed no link, so their windows would flood a slow one [R8]. */
@@ -365,7 +391,7 @@ public final class ClientProxy {
         now = nowNanos;
         completer.expire(now);
         if (connection.canSend()) {
-            handshake.retryIfDue(writes.session(), now);
+            if (handshake.isRetryDue(now)) { sendHandshake(); }
             reads.tick(writes.window(), now);
         }
         flush();
@@ -457,8 +483,11 @@ public final class ClientProxy {
                         rejected.session(), rejected.sequence(), new Rejection(rejected.reason(), rejected.message()));
             case Response.NotAnswered rejected -> {
                 PendingRead read = reads.inFlight(rejected.read());
-                if (read != null) {
-                    reads.onRejected(read, new Rejection(rejected.reason(), rejected.message()), now);
+                Rejection rejection = new Rejection(rejected.reason(), rejected.message());
+                if (read != null && rejection.reason() == Response.RejectReason.DENIED) {
+                    completer.fail(read, rejection.toException(), now);
+                } else if (read != null) {
+                    reads.onRejected(read, rejection, now);
                 }
             }
             case Response.Abridged _ -> {} // ReplicaBodies passes it on with its bodies
@@ -620,7 +649,7 @@ public final class ClientProxy {
     private void startWaiting(PendingWrite write) {
         write.phase = PendingWrite.Phase.WAITING;
         write.waitsApart = write.action instanceof QueueAction.Poll poll
-                && ExpectedElements.limitsInFlight(out.replica(), poll.queue());
+                && ExpectedElements.limitsInFlight(out.catalog(), poll.queue());
         waiting.add(write);
         completer.reschedule(write, write.waitEnd());
         if (ackFollowers.followsUnsentAck(write)) {
@@ -661,7 +690,7 @@ public final class ClientProxy {
         writes.startSession(out.newSession());
         handshake.onNewSession();
         if (connection.leader() != null) {
-            handshake.send(writes.session(), now);
+            sendHandshake();
             reads.resendAll(writes.window());
         }
     }

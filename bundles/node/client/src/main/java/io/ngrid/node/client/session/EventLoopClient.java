@@ -9,6 +9,7 @@ import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.LoggedWarnings;
 import io.ngrid.node.client.NodeDeclarations;
 import io.ngrid.node.client.PublicationSelectors;
+import io.ngrid.node.client.RemoteViews;
 import io.ngrid.node.client.StateWatch;
 import io.ngrid.node.client.lock.LeaseClock;
 import io.ngrid.node.command.Action;
@@ -16,6 +17,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
@@ -23,6 +25,7 @@ import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.runtime.BundleWrites;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -64,6 +67,16 @@ public final class EventLoopClient implements GridClient {
         /** See {@link GridClient#state}. */
         @Nullable
         GridState state();
+
+        /** See {@link GridClient#catalog}. */
+        default CatalogView catalog() {
+            return Objects.requireNonNullElse(state(), GridState.EMPTY);
+        }
+
+        /** See {@link GridClient#remote}. */
+        default @Nullable RemoteViews remote() {
+            return null;
+        }
 
         /** See {@link GridClient#stateWatch}. */
         StateWatch stateWatch();
@@ -339,6 +352,16 @@ public final class EventLoopClient implements GridClient {
     @Override
     public @Nullable GridState state() {
         return inbox.state();
+    }
+
+    @Override
+    public CatalogView catalog() {
+        return inbox.catalog();
+    }
+
+    @Override
+    public @Nullable RemoteViews remote() {
+        return inbox.remote();
     }
 
     @Override

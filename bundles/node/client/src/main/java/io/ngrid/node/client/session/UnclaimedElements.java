@@ -7,8 +7,7 @@ import io.ngrid.node.client.Payloads;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
-import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.queue.QueueProfile;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,7 @@ final class UnclaimedElements {
 
     /** Starts the writes and logs their outcome. */
     static void store(GridClient client, QueueAction.Poll poll, GridClient.WriteResult response) {
-        GridState state = client.state();
-        ReadOnlyQueue polled = state == null ? null : state.queue(poll.queue());
+        QueueProfile polled = client.catalog().queue(poll.queue());
         if (polled != null
                 && polled.created()
                         > Failures.expect(Result.Polled.class, response).queue()) {

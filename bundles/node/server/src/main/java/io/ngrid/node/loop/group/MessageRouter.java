@@ -5,8 +5,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.BodyRequest;
 import io.ngrid.spi.message.BodyResponse;
-import io.ngrid.spi.message.ClientRequest;
-import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.CallMessage;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
@@ -122,7 +121,7 @@ final class MessageRouter {
             }
             case ElectionRequest _, LeadershipTransfer _, LogEntries _ ->
                 election.handle(new ElectionEvent.Received(from, message));
-            case ClientRequest _, ClientResponse _, FormationNotice _, ManagementMessage _, StorageHistories _ ->
+            case CallMessage _, FormationNotice _, ManagementMessage _, StorageHistories _ ->
                 throw new IllegalStateException("not a message for the cores: " + message.getClass());
         }
     }

@@ -20,6 +20,7 @@ import io.ngrid.node.loop.repair.Repairer;
 import io.ngrid.node.loop.repair.SnapshotGaps;
 import io.ngrid.node.loop.snapshot.RetentionCap;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
+import io.ngrid.node.rpc.RelayMessage;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.settings.NodeSettings;
@@ -63,6 +64,7 @@ public final class ReplicatedGroup {
     private final GroupHost host;
     private final LeaderRequests.Out clients;
     private final GroupLanes lanes;
+    
     private final Checkpointer checkpointer;
     private final ApplyScheduler applier;
     private final ElementReader reader;
@@ -110,6 +112,7 @@ public final class ReplicatedGroup {
         this.log = store.log();
         this.host = host;
         this.clients = clients;
+        
         state = new GroupState(electionCore.view().epoch(), initial.appliedIndex(), now);
         checkpointer = new Checkpointer(store, initial, this::compact);
         lanes = GroupLanes.start(
@@ -241,6 +244,15 @@ public final class ReplicatedGroup {
             NotLeaderResponder.reject(from, request, clients);
         }
     }
+
+    /** Handles a message that a relay sent to this node as the leader [K3]. */
+    public void relayed(Member relay, RelayMessage.ToLeader message, long now) {
+        state.now = now;
+        state.recordContact(relay);
+        if (state.role != null && !replication.isRemoved(relay)) {
+            state.role.requests.relayed(relay, message, now);
+        } else {
+            NotLeaderResponder.reject(relay, message, clients); } }
 
     /** An epoch above which this node has not voted [L4]. A degraded node confirms nothing [D1]. */
     public long readEpoch() {

@@ -76,7 +76,7 @@ final class BodyOmission {
 
     /** A node resends a write whose bodies it could not read. It would probably fail again, so it gets all bodies for a while. */
     void onWrite(Member from, Request.Write write, GridState state, long now) {
-        if (write.resent()) {
+        if (write.resent() && !from.isClient()) {
             Receiver receiver = receiver(from, write.session());
             receiver.resentUpTo = Math.max(receiver.resentUpTo, write.sequence());
             if (receiver.unconfirmed > 0 && state.hasResultWithElements(write.session(), write.sequence())) {
@@ -95,7 +95,7 @@ final class BodyOmission {
      */
     Response abridge(
             Member to, Response.OfElements response, long queue, List<Long> elements, GridState state, long now) {
-        long available = Action.totalBytes(response.bodies()) < minBytes ? 0 : replicaIndex.applyAsLong(to);
+        long available = to.isClient() || Action.totalBytes(response.bodies()) < minBytes ? 0 : replicaIndex.applyAsLong(to);
         if (available == 0) {
             return response;
         }

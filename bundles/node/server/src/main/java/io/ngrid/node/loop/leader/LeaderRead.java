@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 final class LeaderRead {
     private static final long MAX_TIMEOUT_MILLIS = 3_600_000;
 
+    /** A pending read occupies the window of its relay, so a client must send it again after this time [K4]. */
+    private static final long MAX_CLIENT_MILLIS = 1_000;
+
     final Member from;
 
     /** A {@link Request.Read}, or a {@link Request.Write} that polls a queue which looked empty. */
@@ -38,8 +41,8 @@ final class LeaderRead {
     }
 
     static LeaderRead of(Member from, Request.Read read, long nowNanos) {
-        return new LeaderRead(
-                from, read, null, nowNanos + Math.min(read.timeoutMillis(), MAX_TIMEOUT_MILLIS) * 1_000_000L);
+        long millis = Math.min(read.timeoutMillis(), from.isClient() ? MAX_CLIENT_MILLIS : MAX_TIMEOUT_MILLIS);
+        return new LeaderRead(from, read, null, nowNanos + millis * 1_000_000L);
     }
 
     static LeaderRead ofPoll(Member from, Request.Write poll, SessionWrites session) {

@@ -6,7 +6,9 @@ import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.apply.DiskRoom;
+import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.node.rpc.Rejection;
+import io.ngrid.node.rpc.RelayMessage;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
@@ -18,6 +20,7 @@ import io.ngrid.node.state.QueueBudget;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,12 @@ public final class LeaderRequests {
     private static final Rejection OVERLOADED =
             new Rejection(RejectReason.OVERLOADED, "too many operations are pending on the leader");
     private static final Rejection LEADER_CHANGED = new Rejection(RejectReason.NOT_LEADER, "the leader changed");
+
+    private static final Rejection TOO_MANY_CLIENTS = new Rejection(
+            RejectReason.OVERLOADED,
+            "the cluster has " + ClientLimits.MAX_SESSIONS + " sessions of clients, which is the limit; close clients that are no longer used");
+
+    private static final Rejection SLOW_READ = new Rejection(RejectReason.OVERLOADED, "the leader could not answer the read in time");
 
     /** How long a write waits for a lagging voter, as a multiple of the lifetime of a wake. */
     private static final int LAG_WAIT_FACTOR = 2;
@@ -92,13 +101,27 @@ public final class LeaderRequests {
         void respond(Member to, Response response, Runnable accepted);
 
         boolean isReachable(Member to);
+
+        /** Whether a response of any size may be made for a member now [K4]. */
+        default boolean hasRoom(Member to) {
+            return true;
+        }
+
+        /**
+         * Sends a message to a relay, like {@link #respond}.
+         *
+         * @param hasData whether messages without elements or values may overtake it
+         */
+        default void relay(Member relay, RelayMessage.ToRelay message, boolean hasData, Runnable accepted) {
+            throw new UnsupportedOperationException("there is no relay " + relay);
+        }
     }
 
     private record EarlyRequest(Member from, Request request) {}
 
     private final long noOpIndex;
     private final Log log;
-    private final Out out;
+    private final ClientRoutes out;
     private final RequestLimiter limiter;
     private final WriteAdmission admission;
     private final ProposalGate gate;
@@ -128,16 +151,14 @@ public final class LeaderRequests {
             RequestLimiter limiter,
             MemoryLimits memory,
             GridState initialState,
-            Log log,
-            Out out,
-            ElementReader bodies,
+            Log log, Out mesh, ElementReader bodies,
             BodyRepair repair) {
         this.noOpIndex = noOpIndex;
         this.sessions = sessions;
         this.limiter = limiter;
         this.state = initialState;
         this.log = log;
-        this.out = out;
+        this.out = new ClientRoutes(limits.clients(), mesh, limiter, this::forget);
         omission = new BodyOmission(limits, log::replicaIndex, initialState);
         ResponseSender.Abridger abridger = (to, response, queue, elements) ->
                 omission.abridge(to, response, queue, elements, state, lastTickNanos);
@@ -166,7 +187,7 @@ public final class LeaderRequests {
     public void request(Member from, Request request, long now) {
         gate.setTime(now);
         switch (request) {
-            case Request.Batch _, Request.Write _, Request.Read _, Request.Open _ -> admit(from, request, now);
+            case Request.Batch _, Request.Write _, Request.Read _, Request.Open _, Request.Resume _, Request.Close _ -> admit(from, request, now);
             case Request.Interest interest -> {
                 wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
                 dispatchWakes(now);
@@ -178,12 +199,20 @@ public final class LeaderRequests {
         }
     }
 
+    /** Handles a message of a relay [K3]. */
+    public void relayed(Member relay, RelayMessage.ToLeader message, long now) {
+        out.received(relay, message, (client, request) -> request(client, request, now));
+    }
+
     private void admit(Member from, Request request, long now) {
+        if (request instanceof Request.Resume resume && !isOfAnotherOwner(from, request)) {
+ useSession(from, resume.session()); // the client does not repeat it after a rejection
+        }
         if (suspension != null) {
             reject(from, request, suspension);
         } else if (log.awaitsVoters()) {
             reject(from, request, AWAITS_VOTERS);
-        } else if (!limiter.tryAcquire(request)) {
+        } else if (!limiter.tryAcquire(from, request)) {
             reject(from, request, OVERLOADED);
         } else if (ready) {
             serve(from, request, now);
@@ -198,10 +227,20 @@ public final class LeaderRequests {
         }
     }
 
+    /** Whether a client names a session that is not its own, which would give it that session's results [K1]. */
+    private boolean isOfAnotherOwner(Member from, Request request) {
+        UUID session = from.isClient() ? request.session() : null;
+        Member owner = session == null ? null : state.sessionOwner(session);
+        return owner != null && !owner.equals(from);
+    }
+
     private void serve(Member from, Request request, long now) {
-        if (request instanceof Request.Read read) {
+        if (isOfAnotherOwner(from, request)) {
+            limiter.release(from, request);
+            out.dismiss(from, "it has used the session of another client");
+        } else if (request instanceof Request.Read read) {
             LeaderRead pending = LeaderRead.of(from, read, now);
-            pending.index = read.epoch() == Request.Read.NO_EPOCH ? -1 : log.readIndexFor(from, read.epoch());
+            pending.index = read.epoch() == Request.Read.NO_EPOCH || from.isClient() ? -1 : log.readIndexFor(from, read.epoch());
             reads.add(pending);
             if (pending.index >= 0 && suspension == null) {
                 reads.tryServe(pending, state);
@@ -225,26 +264,55 @@ public final class LeaderRequests {
             }
             case Request.Write write -> writes.write(from, write, state);
             case Request.Open open -> open(from, open);
+            case Request.Resume resume when state.sessionOwner(resume.session()) != null -> confirm(from, resume.session(), resume);
+            // [K2] A deposed leader may not know a session, so only the log can tell that it has ended.
+            case Request.Resume resume -> proposeForSession(from, resume, new Command.CloseSession(resume.session()));
+            case Request.Close close -> proposeForSession(from, close, new Command.CloseSession(close.session()));
             case Request.Read _, Request.Interest _, Request.Decline _ -> {} // they change no state
         }
     }
 
     /** A session that is already open needs no entry, so reconnecting writes nothing. */
     private void open(Member from, Request.Open open) {
-        sessions.recordUser(from, open.session());
-        Rejection noQuorum = admission.checkQuorum();
+        if (from.isClient()) {
+            useSession(from, open.session());
+        } else {
+            sessions.recordUser(from, open.session());
+        }
         if (from.equals(state.sessionOwner(open.session()))) {
-            limiter.release(open);
-            sessions.addOpening(from, open.session(), state.appliedIndex());
-            if (suspension == null) {
-                sessions.answerOpenings(answerableIndex, out);
-            }
-        } else if (noQuorum != null) {
-            limiter.release(open);
-            reject(from, open, noQuorum);
-        } else if (!gate.isHolding() || gate.admitOrQueue(from, open)) {
-            byte[] payload = CommandCodec.encode(new Command.OpenSession(open.session(), from, open.start()));
-            proposals.add(new Proposal(from, open.session(), 0, 1, 0, open.bytes(), payload));
+            confirm(from, open.session(), open);
+        } else if (from.isClient() && !sessions.clients.tryAdd()) {
+            limiter.release(from, open);
+            reject(from, open, TOO_MANY_CLIENTS);
+        } else {
+            proposeForSession(from, open, new Command.OpenSession(open.session(), from, open.start()));
+        }
+    }
+
+    /** A client abandons a session whose opening was not answered [K2]. */
+    private void useSession(Member client, UUID session) {
+        UUID abandoned = out.isReachable(client) ? sessions.clients.use(client, session) : null;
+        if (abandoned != null && client.equals(state.sessionOwner(abandoned))) {
+            proposeInternal(new Command.CloseSession(abandoned));
+        }
+    }
+
+    private void confirm(Member from, UUID session, Request request) {
+        limiter.release(from, request);
+        sessions.addOpening(from, session, state.appliedIndex());
+        if (suspension == null) {
+            sessions.answerOpenings(answerableIndex, out);
+        }
+    }
+
+    private void proposeForSession(Member from, Request request, Command command) {
+        Rejection noQuorum = admission.checkQuorum();
+        if (noQuorum != null) {
+            limiter.release(from, request);
+            reject(from, request, noQuorum);
+        } else if (!gate.isHolding() || gate.admitOrQueue(from, request)) {
+            UUID session = Objects.requireNonNull(request.session());
+            proposals.add(new Proposal(from, session, 0, 1, 0, request.bytes(), CommandCodec.encode(command)));
         }
     }
 
@@ -265,12 +333,17 @@ public final class LeaderRequests {
             case Request.Batch batch -> batch.writes().forEach(write -> writes.reject(to, write, rejection));
             case Request.Read read ->
                 out.respond(to, new Response.NotAnswered(read.read(), rejection.reason(), rejection.message()));
+            case Request.Resume _, Request.Close _ -> {} // the next write or the timeout has the same effect
             case Request.Interest _, Request.Decline _ -> {} // they have no response
         }
     }
 
     /** Ends an event loop iteration. Its writes are appended as one batch [R4], and its reads share one round [L1]. */
     public void endTurn() {
+        if (out.takeNewRoom() && suspension == null) {
+            reads.serveConfirmed(state);
+        }
+        responses.resumeClients(client -> out.dismiss(client, "it has asked for too many responses at once"));
         releaseGate();
         while (proposals.hasBatch() || reads.needsConfirmation()) { // a read confirmed inline may propose its poll
             if (proposals.hasBatch()) {
@@ -283,6 +356,7 @@ public final class LeaderRequests {
         }
         gate.onAppended();
         omission.announceCommits(log::announceCommit);
+        out.reportProgress();
     }
 
     private void releaseGate() {
@@ -302,6 +376,7 @@ public final class LeaderRequests {
         proposals.recordOutcomes(outcomes, now);
         if (!ready && state.appliedIndex() >= noOpIndex) {
             ready = true;
+            writes.countClientResults(state);
             List<EarlyRequest> queued = List.copyOf(earlyRequests);
             earlyRequests.clear();
             queued.forEach(early -> serve(early.from(), early.request(), now));
@@ -387,6 +462,11 @@ public final class LeaderRequests {
     }
 
     public void disconnected(Member member) {
+        out.relayLost(member);
+        forget(member);
+    }
+
+    private void forget(Member member) {
         sessions.disconnected(member);
         reads.disconnected(member);
         wakes.disconnected(member);
@@ -402,13 +482,12 @@ public final class LeaderRequests {
             proposals.answerDeferred(state, now);
         }
         proposals.reportBusiestNode(now);
-        if (ready && !gate.isHolding()) {
-            closeExpiredSessions(now);
-        }
+        out.tick(now);
+        if (ready && !gate.isHolding() && sessions.isCheckDue(now)) { closeExpiredSessions(now); }
         if (gate.isOverdue()) {
             rejectQueued();
         }
-        reads.expire(now);
+        reads.expire(now, (client, read) -> reject(client, read, SLOW_READ));
         wakes.dispatch(state, now);
     }
 
@@ -426,7 +505,7 @@ public final class LeaderRequests {
                 ? "memory is low, so writes are waiting until earlier ones are applied"
                 : "writes are waiting for " + lagging + " to catch up with the leader";
         for (ProposalGate.Queued queued : gate.removeAll()) {
-            limiter.release(queued.request());
+            limiter.release(queued.from(), queued.request());
             reject(queued.from(), queued.request(), new Rejection(RejectReason.OVERLOADED, message));
         }
     }
@@ -440,7 +519,9 @@ public final class LeaderRequests {
 
     /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
     private void closeExpiredSessions(long now) {
-        for (UUID session : sessions.pollExpired(state, now)) {
+        List<UUID> ended = new ArrayList<>(sessions.pollExpired(state, now));
+        writes.overdueClientSessions(now).stream().filter(sessions::beginClosing).forEach(ended::add);
+        for (UUID session : ended) {
             proposals.add(Proposal.internal(session, CommandCodec.encode(new Command.CloseSession(session))));
         }
         writes.removeClosedSessions(state);

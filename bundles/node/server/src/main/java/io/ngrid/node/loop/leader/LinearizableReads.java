@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ final class LinearizableReads {
             Long previous = numbers.put(new ReadId(pending.from, read.read()), pending.number);
             LeaderRead replaced = previous == null ? null : removeNumber(previous);
             if (replaced != null) {
-                limiter.release(replaced.request);
+                limiter.release(replaced.from, replaced.request);
             }
         }
     }
@@ -123,6 +124,7 @@ final class LinearizableReads {
         } else if (pending.request instanceof Request.Read read
                 && !pending.answered
                 && !backlog.isFull(pending.from)
+ && responses.hasRoom(pending.from)
                 && seesEarlierWrites(read, state)
                 && !state.awaitsExpiry(read.query())) {
             remove(pending, read);
@@ -145,20 +147,24 @@ final class LinearizableReads {
     /** Drops the reads of a node. Its proxy resends them when it reconnects. */
     void disconnected(Member member) {
         backlog.disconnected(member);
-        drop(pending -> pending.from.equals(member));
+        var _ = drop(pending -> pending.from.equals(member));
     }
 
-    void expire(long now) {
-        drop(pending -> pending.expiresNanos - now <= 0);
+    /** @param expired gets the reads of clients, which expire before their callers stop waiting [K4] */
+    void expire(long now, BiConsumer<Member, Request> expired) {
+        for (LeaderRead dropped : drop(pending -> pending.expiresNanos - now <= 0)) {
+            if (dropped.from.isClient()) {
+                expired.accept(dropped.from, dropped.request);
+            }
+        }
     }
 
     /** Polls are never dropped, because later writes of their sessions wait for them. */
-    private void drop(Predicate<LeaderRead> condition) {
-        for (LeaderRead pending : all()) {
-            if (pending.request instanceof Request.Read read && condition.test(pending)) {
-                remove(pending, read);
-            }
-        }
+    private List<LeaderRead> drop(Predicate<LeaderRead> condition) {
+        List<LeaderRead> dropped = all();
+        dropped.removeIf(pending -> !(pending.request instanceof Request.Read && condition.test(pending)));
+        dropped.forEach(pending -> remove(pending, (Request.Read) pending.request));
+        return dropped;
     }
 
     List<LeaderRead> all() {
@@ -170,7 +176,7 @@ final class LinearizableReads {
     private void remove(LeaderRead pending, Request.Read read) {
         removeNumber(pending.number);
         numbers.remove(new ReadId(pending.from, read.read()), pending.number);
-        limiter.release(read);
+        limiter.release(pending.from, read);
     }
 
     private @Nullable LeaderRead removeNumber(Long number) {

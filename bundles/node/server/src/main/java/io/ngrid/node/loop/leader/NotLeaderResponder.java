@@ -1,7 +1,9 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Rejection;
+import io.ngrid.node.rpc.RelayMessage;
 import io.ngrid.node.rpc.Request;
-import io.ngrid.node.rpc.Response;
 import io.ngrid.node.rpc.Response.RejectReason;
 import io.ngrid.spi.Member;
 
@@ -10,22 +12,19 @@ import io.ngrid.spi.Member;
  * [S4].
  */
 public final class NotLeaderResponder {
-    private static final String MESSAGE = "this node is not the leader";
+    private static final Rejection REJECTION = new Rejection(RejectReason.NOT_LEADER, "this node is not the leader");
 
     private NotLeaderResponder() {}
 
     public static void reject(Member from, Request request, LeaderRequests.Out out) {
-        switch (request) {
-            case Request.Write write ->
-                out.respond(
-                        from,
-                        new Response.NotExecuted(write.session(), write.sequence(), RejectReason.NOT_LEADER, MESSAGE));
-            case Request.Batch batch -> batch.writes().forEach(write -> reject(from, write, out));
-            case Request.Read read ->
-                out.respond(from, new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, MESSAGE));
-            case Request.Open _,
-                    Request.Interest _,
-                    Request.Decline _ -> {} // the proxy repeats what the next leader needs
+        REJECTION.responsesTo(request).forEach(response -> out.respond(from, response));
+    }
+
+    public static void reject(Member relay, RelayMessage.ToLeader message, LeaderRequests.Out out) {
+        if (message instanceof RelayMessage.Requests(long route, byte[] body)) {
+            ClientCodec.decodeRequests(body).stream()
+                    .flatMap(request -> REJECTION.responsesTo(request).stream())
+                    .forEach(response -> out.relay(relay, new RelayMessage.Responses(route, ClientCodec.encode(response)), false, () -> {}));
         }
     }
 }

@@ -62,8 +62,7 @@ final class ProposalTracker {
         List<byte[]> payloads = new ArrayList<>(proposals.size());
         long index = log.lastIndex() + 1;
         for (Proposal proposal : proposals) {
-            if (proposal.from != null) {
-                busiestNode.recordWrites(proposal.from, proposal.count);
+            if (proposal.from != null && !proposal.from.isClient()) { busiestNode.recordWrites(proposal.from, proposal.count);
             }
             proposal.index = index++;
             appended.add(proposal);
@@ -108,7 +107,7 @@ final class ProposalTracker {
             appended.remove();
             if (head.from != null) {
                 limiter.release(head);
-                if (head.outcome.isSelfContained() && log.isKnownTo(head.from, head.index)) {
+                if (head.outcome.isSelfContained() && !head.from.isClient() && log.isKnownTo(head.from, head.index)) {
                     head.dueNanos = now + DEFERRAL_NANOS;
                     deferred.add(head);
                 } else {

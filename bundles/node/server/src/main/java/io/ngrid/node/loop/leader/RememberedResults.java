@@ -1,24 +1,30 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.rpc.Rejection;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response.RejectReason;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.session.SessionState;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the results that the state remembers for one session [R7]. A retry may need any of them, so none is dropped. Instead, the leader
- * defers further writes until the proxy has settled earlier ones. Only large results count. Event loop only.
+ * defers further writes until the proxy has settled earlier ones. Of a node, only large results count. Event loop only.
  */
 final class RememberedResults {
     static final Rejection FULL = new Rejection(
             RejectReason.OVERLOADED,
             "earlier writes of this node have large results that it has not received yet; keep fewer such calls in flight");
 
-    private final SizeLimits limits;
+    final boolean ofClient;
+    private final LongSupplier limit;
+    private final long minBytes;
+    private final LongConsumer onChange;
 
     /** The size of each large result that is stored or will be, by sequence. */
     private final TreeMap<Long, Long> sizes = new TreeMap<>();
@@ -30,10 +36,36 @@ final class RememberedResults {
 
     /** @param session its state when this leader receives the first write, or null if it is not open */
     RememberedResults(SizeLimits limits, @Nullable SessionState session) {
-        this.limits = limits;
+        this(false, limits::rememberedBytes, limits.largeResultBytes(), _ -> {}, session);
+    }
+
+    /**
+     * @param minBytes the size from which a result counts
+     * @param onChange gets each change of the total size
+     */
+    RememberedResults(boolean ofClient, LongSupplier limit, long minBytes, LongConsumer onChange, @Nullable SessionState session) {
+        this.ofClient = ofClient;
+        this.limit = limit;
+        this.minBytes = minBytes;
+        this.onChange = onChange;
         if (session != null) {
-            session.results().runs().forEach(run -> add(run.first(), ResultSizes.of(run.result())));
+            long overhead = ofClient ? Request.OVERHEAD_BYTES : 0;
+            session.results().runs().forEach(run -> add(run.first(), overhead + ResultSizes.of(run.result())));
         }
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** The lowest sequence whose result counts, or 0. */
+    long lowest() {
+        return sizes.isEmpty() ? 0 : sizes.firstKey();
+    }
+
+    private void grow(long change) {
+        bytes += change;
+        onChange.accept(change);
     }
 
     /** Forgets the sequences that a request settles. Call it only if the request is proposed, because the state keeps their results otherwise. */
@@ -50,7 +82,7 @@ final class RememberedResults {
 
     private void forget(Long sequence) {
         Long size = sizes.remove(sequence);
-        bytes -= size == null ? 0 : size;
+        grow(size == null ? 0 : -size);
         deferred.remove(sequence);
     }
 
@@ -76,12 +108,12 @@ final class RememberedResults {
     }
 
     private boolean isFullBefore(long sequence, long floor, List<Long> closed) {
-        if (bytes < limits.rememberedBytes() || sequence <= floor) {
+        if (bytes < limit.getAsLong() || sequence <= floor) {
             return false;
         }
         TreeMap<Long, Long> kept = new TreeMap<>(sizes.subMap(floor, sequence));
         closed.forEach(kept::remove);
-        return kept.values().stream().mapToLong(Long::longValue).sum() >= limits.rememberedBytes();
+        return kept.values().stream().mapToLong(Long::longValue).sum() >= limit.getAsLong();
     }
 
     /** Counts the result of a write that is proposed. An earlier attempt may have been executed, so the larger estimate remains. */
@@ -89,9 +121,9 @@ final class RememberedResults {
         if (!deferred.isEmpty()) {
             deferred.remove(sequence);
         }
-        if (size >= limits.largeResultBytes() && size > sizes.getOrDefault(sequence, 0L)) {
+        if (size >= minBytes && size > sizes.getOrDefault(sequence, 0L)) {
             Long before = sizes.put(sequence, size);
-            bytes += size - (before == null ? 0 : before);
+            grow(size - (before == null ? 0 : before));
         }
     }
 }

@@ -18,8 +18,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -34,6 +36,9 @@ final class ResponseSender {
 
     /** Maximum number of responses with bodies, per node, that are being read or waiting for the send buffer. */
     private static final int MAX_ACTIVE = 4;
+
+    /** Far more responses with bodies than a client that follows the protocol can wait for. */
+    private static final int MAX_QUEUED_FOR_CLIENT = 4 * Request.MAX_WRITES_IN_FLIGHT;
 
     /** Reports which results callers may still be waiting for. */
     @FunctionalInterface
@@ -60,6 +65,12 @@ final class ResponseSender {
     private final Abridger abridger;
     private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
+
+    /** The clients whose next response waits for room, in the order of their turns [K4]. */
+    private final SequencedSet<NodeQueue> waitingClients = new LinkedHashSet<>();
+
+    /** The responses whose bodies are being read for clients. All clients together count as one node. */
+    private int activeForClients;
 
     ResponseSender(
             SizeLimits limits,
@@ -288,6 +299,23 @@ final class ResponseSender {
         queue.drain();
     }
 
+    /** Whether a response of any size may be made for a member now. */
+    boolean hasRoom(Member to) {
+        return out.hasRoom(to);
+    }
+
+    /** Continues the responses of the clients that have room again, and reports those that have asked for too many. */
+    void resumeClients(Consumer<Member> excessive) {
+        for (NodeQueue queue : waitingClients.isEmpty() ? List.<NodeQueue>of() : List.copyOf(waitingClients)) {
+            if (queue.queued.size() > MAX_QUEUED_FOR_CLIENT) {
+                excessive.accept(queue.to);
+            } else if (queue.mayStart()) {
+                waitingClients.remove(queue);
+                queue.drain();
+            }
+        }
+    }
+
     /** Drops the unsent responses for a node. Its proxy resends the requests. */
     void disconnected(Member member) {
         NodeQueue queue = queues.get(member);
@@ -330,8 +358,21 @@ final class ResponseSender {
         }
 
         void onSent() {
-            active--;
-            drain();
+            addActive(-1);
+            if (to.isClient() && !waitingClients.isEmpty() && !queued.isEmpty()) {
+                waitingClients.add(this); // the others are first
+            } else {
+                drain();
+            }
+        }
+
+        private void addActive(int count) {
+            active += count;
+            activeForClients += to.isClient() && !closed ? count : 0;
+        }
+
+        private boolean mayStart() {
+            return to.isClient() ? active == 0 && activeForClients < MAX_ACTIVE && out.hasRoom(to) : active < MAX_ACTIVE;
         }
 
         /** Starts reads up to the limit. Iterative, because a read may complete synchronously. */
@@ -341,8 +382,8 @@ final class ResponseSender {
             }
             draining = true;
             try {
-                while (active < MAX_ACTIVE && !queued.isEmpty() && out.isReachable(to)) {
-                    active++;
+                while (mayStart() && !queued.isEmpty() && out.isReachable(to)) {
+ addActive(1);
                     queued.remove().accept(this);
                 }
             } finally {
@@ -350,11 +391,15 @@ final class ResponseSender {
             }
             if (!out.isReachable(to) || active == 0 && queued.isEmpty()) {
                 close();
+            } else if (to.isClient() && !queued.isEmpty()) {
+                waitingClients.add(this);
             }
         }
 
         void close() {
-            closed = true;
+ addActive(-active);
+ closed = true;
+ waitingClients.remove(this);
             queued.clear();
             queues.remove(to, this);
         }

@@ -3,6 +3,7 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeclarationAction;
 import io.ngrid.node.command.DeliveryAction;
@@ -14,6 +15,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.command.StateView;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.GridState;
 import java.util.Iterator;
@@ -58,6 +60,15 @@ final class ResultSizes {
                 yield value == null ? 0 : value.length;
             }
         };
+    }
+
+    /** What a step of a client counts in addition, because any number of clients may leave small results and expired leases behind [K4]. */
+    static long ofClient(GridState state, Command.Step step) {
+        Action action = step instanceof Command.Single single ? single.action() : null;
+        long leased = action instanceof DeliveryAction.Receive receive
+                ? Math.clamp(receive.max(), 0, state.readyCount(receive.queue()))
+                : action instanceof DeliveryAction.ReceiveChosen chosen ? chosen.sequences().size() : 0;
+        return Request.OVERHEAD_BYTES + ITEM_BYTES * leased;
     }
 
     /** The size of the result of a write in a batch. A batch puts each key once, but many conditional removals can fail and return that value. */

@@ -16,6 +16,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.node.state.session.SessionState;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ final class WriteSequencer {
     private final Map<UUID, SessionWrites> sessions = new HashMap<>();
     private final SizeLimits limits;
     private final ResultSizes resultSizes;
+    private final ClientResults clientResults;
     private final LeaderRequests.Out out;
     private final RequestLimiter limiter;
     private final WriteAdmission admission;
@@ -59,6 +61,7 @@ final class WriteSequencer {
         this.logTime = logTime;
         this.limits = limits;
         this.resultSizes = new ResultSizes(limits);
+        this.clientResults = new ClientResults(limits.clients());
         this.out = out;
         this.limiter = limiter;
         this.admission = admission;
@@ -69,7 +72,7 @@ final class WriteSequencer {
     }
 
     void write(Member from, Request.Write write, GridState state) {
-        SessionWrites session = session(write.session(), write.floor(), state);
+        SessionWrites session = session(from, write.session(), write.floor(), state);
         if (write.sequence() <= session.readUpTo) { // the response was lost, so the poll takes effect now
             session.readUpTo = write.sequence() - 1;
         }
@@ -86,7 +89,7 @@ final class WriteSequencer {
      */
     void write(Member from, Request.Batch batch, GridState state) {
         Command.Batch command = batch.command();
-        SessionWrites session = session(command.session(), command.floor(), state);
+        SessionWrites session = session(from, command.session(), command.floor(), state);
         boolean inOrder = !session.reading && command.first() > session.readUpTo;
         List<Action> firsts = new ArrayList<>(command.steps().size()); // each of them may copy a body
         boolean allLookEmpty = true;
@@ -136,7 +139,7 @@ final class WriteSequencer {
             if (step instanceof Command.Single(MapAction.Put put)) {
                 largestPut = Math.max(largestPut, put.value().length);
             }
-            if (!results.tryAdd(sequence, size, command.floor(), command.closed())) {
+            if (!results.tryAdd(sequence, results.ofClient ? size + ResultSizes.ofClient(state, step) : size, command.floor(), command.closed())) {
                 return false;
             }
             sequence += step.count();
@@ -150,7 +153,7 @@ final class WriteSequencer {
         if (write.resent() && state.isSettled(write.session(), write.sequence())) {
             results.add(write.sequence(), 0);
         } else if (!results.tryAdd(
-                write.sequence(), resultSizes.expected(state, write.action()), write.floor(), write.closed())) {
+                write.sequence(), resultSizes.expected(state, write.action()) + (results.ofClient ? ResultSizes.ofClient(state, new Command.Single(write.action())) : 0), write.floor(), write.closed())) {
             return false;
         }
         results.settle(write.floor(), write.closed());
@@ -189,11 +192,11 @@ final class WriteSequencer {
         return rejection;
     }
 
-    private SessionWrites session(UUID id, long floor, GridState state) {
+    private SessionWrites session(Member from, UUID id, long floor, GridState state) {
         SessionWrites session = sessions.get(id);
         if (session == null) {
-            session = new SessionWrites(
-                    new RememberedResults(limits, state.sessions().get(id).getOrNull()));
+            SessionState stored = state.sessions().get(id).getOrNull();
+            session = new SessionWrites(from.isClient() ? clientResults.add(id, stored) : new RememberedResults(limits, stored));
             sessions.put(id, session);
         }
         session.advanceFloor(floor);
@@ -210,7 +213,7 @@ final class WriteSequencer {
         WriteCost cost = WriteCost.of(state, write.action());
         Rejection rejection = check(state, write.action(), cost, settled);
         if (rejection != null) {
-            limiter.release(write);
+            limiter.release(from, write);
             reject(from, write, rejection);
         } else if (!write.resent()
                 && looksEmpty(write.action(), state)
@@ -258,7 +261,7 @@ final class WriteSequencer {
             return;
         }
         if (!reserveResult(write, session.results, state)) {
-            limiter.release(write);
+            limiter.release(from, write);
             reject(from, write, RememberedResults.FULL);
             return;
         }
@@ -301,11 +304,11 @@ final class WriteSequencer {
         if (inOrder && (queue == null || yieldsNothing(poll.action(), queue))) {
             session.readEmpty.add(poll.sequence());
             session.readUpTo = poll.sequence();
-            limiter.release(poll);
+            limiter.release(from, poll);
             wakes.complete(poll.wake());
             out.respond(from, new Response.ReadEmpty(poll.session(), poll.sequence()));
         } else if (noQuorum != null) {
-            limiter.release(poll);
+            limiter.release(from, poll);
             reject(from, poll, noQuorum);
         } else {
             // An element has arrived, or the state machine must check or close the earlier sequences [S1].
@@ -319,9 +322,27 @@ final class WriteSequencer {
     }
 
     void removeClosedSessions(GridState state) {
-        sessions.entrySet()
-                .removeIf(entry -> state.sessionOwner(entry.getKey()) == null
-                        && entry.getValue().isIdle(state.appliedIndex()));
+        sessions.entrySet().removeIf(entry -> {
+            boolean closed = state.sessionOwner(entry.getKey()) == null && entry.getValue().isIdle(state.appliedIndex());
+            if (closed) {
+                clientResults.remove(entry.getKey());
+            }
+            return closed;
+        });
+    }
+
+    /** Counts the results that clients have left with earlier leaders. */
+    void countClientResults(GridState state) {
+        state.sessions().forEach((id, stored) -> {
+            if (stored.owner().isClient() && !stored.results().isEmpty()) {
+                var _ = session(stored.owner(), id, 0, state);
+            }
+        });
+    }
+
+    /** See {@link ClientResults#overdue}. */
+    List<UUID> overdueClientSessions(long now) {
+        return clientResults.overdue(now);
     }
 
     void rejectHeld(Rejection rejection) {

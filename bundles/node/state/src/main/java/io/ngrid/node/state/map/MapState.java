@@ -32,7 +32,7 @@ public record MapState(
         long removes,
         int keyLevel,
         MapHistory history,
-        Owners owners) {
+        Owners owners) implements MapProfile {
     /** Estimated heap overhead of an entry. */
     private static final long ENTRY_BYTES = 128;
 
@@ -214,5 +214,10 @@ public record MapState(
     /** Discards the history up to an index, which the older checkpoint formats cannot store. */
     public MapState withoutHistory(long index) {
         return new MapState(created, settings, entries, bytes, puts, removes, keyLevel, MapHistory.from(index), owners);
+    }
+
+    @Override
+    public boolean hasEntries() {
+        return size() > 0;
     }
 }

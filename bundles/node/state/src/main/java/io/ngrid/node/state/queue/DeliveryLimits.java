@@ -16,11 +16,11 @@ public final class DeliveryLimits {
     private DeliveryLimits() {}
 
     /** Whether a limit or the hold of a key may keep a ready element from being delivered. */
-    public static boolean applyTo(ReadOnlyQueue queue) {
+    public static boolean applyTo(QueueProfile queue) {
         return queue.isFair() || Settings.limitsDeliveries(queue.settings().deliveries());
     }
 
-    public static @Nullable DeliveryRate rate(ReadOnlyQueue queue) {
+    public static @Nullable DeliveryRate rate(QueueProfile queue) {
         return Settings.DELIVERY_RATE.get(queue.settings().deliveries());
     }
 

@@ -1,8 +1,6 @@
 package io.ngrid.node.state.queue;
 
-import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
-import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.gateway.Provenance;
@@ -20,43 +18,18 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link QueueTimes}, {@link KeyOrder}, {@link Deduplication}, {@link StoredReasons}, {@link KeyDeliveries} and {@link DeliveryLimits} have
  * further queries.
  */
-public sealed interface ReadOnlyQueue permits QueueState {
+public sealed interface ReadOnlyQueue extends QueueProfile permits QueueState {
     /** A queue that has never had an element. */
     static ReadOnlyQueue empty(long created, QueueSettings settings) {
         return QueueState.create(created, settings, 1);
     }
 
-    /** The index of the entry that created it; also its key in the body store, which it shares with its dead-letter queue. */
-    long created();
-
-    QueueSettings settings();
-
     /** The sequence of the next element. */
     long tail();
-
-    /** The name of its dead-letter queue; null if it has none or is one. */
-    @Nullable
-    String deadLetters();
-
-    /** The name of the source queue if this is a dead-letter queue, otherwise null. */
-    @Nullable
-    String origin();
 
     /** Who created this durable subscription [Q44]; null if that is unknown, and for any other queue. */
     @Nullable
     Provenance provenance();
-
-    /** Whether an operator has stopped polls and receives [Q24]. */
-    boolean isPaused();
-
-    /** Whether this is the state of a topic, which never has elements [Q36]. */
-    default boolean isTopic() {
-        return Names.isTopic(settings().name());
-    }
-
-    default boolean isTemporary() {
-        return Names.isTemporary(settings().name());
-    }
 
     /** The log time at which the lease of a temporary queue ends [Q37]; {@link DeliveryRecord#NO_DEADLINE} for any other queue. */
     long ownerDeadline();
@@ -140,16 +113,6 @@ public sealed interface ReadOnlyQueue permits QueueState {
 
     boolean isBlocked();
 
-    default boolean isStrict() {
-        return Boolean.TRUE.equals(settings().deliveries().strict());
-    }
-
-    /** Whether its ordering keys take turns [Q58]. */
-    boolean isFair();
-
-    /** Whether an ordering key may have several elements in flight [Q59]. */
-    boolean hasConcurrentKeys();
-
     /** Whether its elements are still being adapted to a change of the settings [Q60]. */
     boolean isConverting();
 
@@ -157,29 +120,6 @@ public sealed interface ReadOnlyQueue permits QueueState {
     default boolean keepsExpired() {
         return deadLetters() != null
                 && Boolean.TRUE.equals(settings().deliveries().deadLetterExpired());
-    }
-
-    /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
-    default int maxDeliveries() {
-        Integer limit = settings().deliveries().maxDeliveries();
-        return deadLetters() == null && !isTemporary()
-                ? 0
-                : limit == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : limit;
-    }
-
-    /** Whether an element with this many attempts may be crashing its consumers [Q10]. */
-    default boolean deliversAloneAfter(long attempts) {
-        int limit = maxDeliveries();
-        return limit > 0 && attempts > 0 && 2 * attempts >= limit;
-    }
-
-    /**
-     * The dead-letter queue for an element that is nacked after the given number of attempts, or null if it will be
-     * redelivered [Q10].
-     */
-    default @Nullable String deadLettersAfter(long attempts) {
-        int limit = maxDeliveries();
-        return limit > 0 && attempts >= limit ? deadLetters() : null;
     }
 
     // ---- the limit of a dead-letter queue [Q50]
@@ -243,9 +183,6 @@ public sealed interface ReadOnlyQueue permits QueueState {
 
     /** The exclusive end of the consecutive ready sequences that include the given one. */
     long runEnd(long ready);
-
-    /** Whether priorities make the delivery order differ from the order of sequences [Q38]. */
-    boolean usesPriorities();
 
     /** Up to {@code max} ready sequences in delivery order, from a zero-based position on. Disregards the {@link Turns} of a fair queue. */
     List<Long> inDeliveryOrder(long position, int max);

@@ -1,11 +1,8 @@
-package io.ngrid.node.loop;
+package io.ngrid.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.command.Query;
-import io.ngrid.node.rpc.ClientCodec;
-import io.ngrid.node.rpc.Request;
-import io.ngrid.node.rpc.SizeLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

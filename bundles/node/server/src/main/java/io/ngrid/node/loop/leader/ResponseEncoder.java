@@ -1,4 +1,4 @@
-package io.ngrid.node.loop;
+package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Result;
@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Encodes responses. As a last resort, it replaces one that cannot be sent with an error for its call, so that the node keeps serving [R7]. */
-final class ResponseEncoder {
+public final class ResponseEncoder {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseEncoder.class);
 
     /** More than the transport adds to a body. */
@@ -18,7 +18,7 @@ final class ResponseEncoder {
 
     private ResponseEncoder() {}
 
-    static byte[] encode(Response response, SizeLimits limits) {
+    public static byte[] encode(Response response, SizeLimits limits) {
         String problem;
         try {
             byte[] body = ClientCodec.encode(response);
@@ -60,6 +60,25 @@ final class ResponseEncoder {
                     Response.NotAnswered _,
                     Response.Wake _ ->
                 throw new IllegalStateException("cannot send " + response.getClass() + ": " + problem);
+        };
+    }
+
+    /** Whether a response has elements or values. Those without may overtake it [R8]. */
+    public static boolean hasData(Response response) {
+        return switch (response) {
+            case Response.Executed executed -> !executed.bodies().isEmpty();
+            case Response.Answered _, Response.Part _ -> true;
+            case Response.Abridged _ -> true; // it must not overtake the earlier parts of its result
+            case Response.Results _,
+                    Response.Opened _,
+                    Response.Unreadable _,
+                    Response.ReadEmpty _,
+                    Response.Settled _,
+                    Response.Gap _,
+                    Response.SessionUnknown _,
+                    Response.NotExecuted _,
+                    Response.NotAnswered _,
+                    Response.Wake _ -> false;
         };
     }
 }

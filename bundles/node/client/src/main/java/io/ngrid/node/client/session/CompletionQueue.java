@@ -1,10 +1,10 @@
-package io.ngrid.node.loop;
+package io.ngrid.node.client.session;
 
-import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.callback.OutOfMemory;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * lane as one batch. If a turn only has to wake a few blocked threads, the event loop wakes them directly, since the
  * callback lane would do nothing more. Event loop only.
  */
-final class CompletionQueue {
+public final class CompletionQueue {
     private static final int MAX_INLINE_WAKES = 16;
 
-    private final Lane callback;
+    private final Executor callback;
 
     /** Number of batches submitted in earlier turns that have not finished yet. */
     private final AtomicInteger batchesInFlight = new AtomicInteger();
@@ -23,23 +23,23 @@ final class CompletionQueue {
     private List<Runnable> pending = new ArrayList<>();
     private boolean onlyWakes = true;
 
-    CompletionQueue(Lane callback) {
+    public CompletionQueue(Executor callback) {
         this.callback = callback;
     }
 
     /** Adds a completion that may start further calls. Application code never runs here: it has a separate executor. */
-    void add(Runnable completion) {
+    public void add(Runnable completion) {
         pending.add(completion);
         onlyWakes = false;
     }
 
     /** Adds a completion that only wakes a blocked thread. */
-    void addWake(Runnable completion) {
+    public void addWake(Runnable completion) {
         pending.add(completion);
     }
 
     /** Runs this turn's completions inline, or submits them to the callback lane. */
-    void endTurn() {
+    public void endTurn() {
         if (pending.isEmpty()) {
             return;
         }

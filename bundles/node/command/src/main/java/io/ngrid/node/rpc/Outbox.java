@@ -1,7 +1,5 @@
-package io.ngrid.node.loop;
+package io.ngrid.node.rpc;
 
-import io.ngrid.node.rpc.ClientCodec;
-import io.ngrid.node.rpc.SizeLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * An ordered queue of outbound requests or responses for one node. Bodies wait here for space in the connection's
  * buffer [R7], or to be batched into one message. Event loop only.
  */
-final class Outbox {
+public final class Outbox {
 
     /** A queued body. It is encoded lazily, and only once. */
     private static final class Item {
@@ -51,7 +49,7 @@ final class Outbox {
      *
      * @param connection sends a body, or returns false if its buffer is full
      */
-    Outbox(SizeLimits limits, Predicate<byte[]> connection) {
+    public Outbox(SizeLimits limits, Predicate<byte[]> connection) {
         this.maxJoinedBytes = limits.joinedBytes();
         this.connection = connection;
     }
@@ -62,7 +60,7 @@ final class Outbox {
      * @param batchable whether it may share a message; if so, it waits for a flush or for a body that is not batchable
      * @param accepted run once the connection has accepted the body; may send more
      */
-    void send(Supplier<byte[]> encoder, boolean batchable, Runnable accepted) {
+    public void send(Supplier<byte[]> encoder, boolean batchable, Runnable accepted) {
         queue.add(new Item(encoder, batchable, accepted));
         if (!batchable) {
             flush();
@@ -70,14 +68,14 @@ final class Outbox {
     }
 
     /** Sends the queued bodies, unless the buffer was full at the last attempt. */
-    void flush() {
+    public void flush() {
         if (!busy) {
             retry();
         }
     }
 
     /** Sends queued bodies until the buffer is full. */
-    void retry() {
+    public void retry() {
         busy = true;
         while (!queue.isEmpty()) {
             Item next = queue.element().batchable ? takeBatch() : queue.remove();
@@ -112,11 +110,11 @@ final class Outbox {
         return remainingBytes > 0 && next != null && next.batchable && next.body().length <= remainingBytes;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return queue.isEmpty();
     }
 
-    void clear() {
+    public void clear() {
         queue = new ArrayDeque<>(); // one that failed to grow cannot be cleared [D5]
         busy = false;
     }

@@ -1,0 +1,104 @@
+package io.ngrid.node.loop.relay;
+
+import io.ngrid.node.rpc.ClientLimits;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the memory of the large frames that a relay is receiving, or has yet to forward [K4]. At the limit, only the oldest incomplete frame is
+ * read further, and clients that send too slowly are closed. Event loop only.
+ */
+final class LargeFrames {
+    private static final long PERIOD_NANOS = 1_000_000_000L;
+
+    private static final class Frame {
+        long bytes;
+        boolean isComplete;
+        long periodNanos;
+        long periodBytes;
+    }
+
+    private final ClientLimits limits;
+    private final SequencedMap<RelayedClient, Frame> frames = new LinkedHashMap<>();
+    private final Set<RelayedClient> paused = new LinkedHashSet<>();
+    private @Nullable RelayedClient finishing;
+    private int complete;
+    private long bytes;
+
+    LargeFrames(ClientLimits limits) {
+        this.limits = limits;
+    }
+
+    /** Counts the incomplete frame of a client, and returns whether its socket may be read. */
+    boolean mayRead(RelayedClient client, long now) {
+        if (client.frames.awaitedLength() <= limits.smallFrameBytes()) {
+            return true;
+        }
+        boolean isNew = !frames.containsKey(client);
+        Frame frame = resize(client, client.frames.buffered());
+        if (isNew || paused.remove(client)) {
+            frame.periodNanos = now;
+            frame.periodBytes = frame.bytes;
+        }
+        if (isFull() && finishing == null && complete == 0 && client.equals(frames.firstEntry().getKey())) {
+            finishing = client;
+        }
+        boolean allowed = !isFull() || client.equals(finishing);
+        if (!allowed) {
+            paused.add(client);
+        }
+        return allowed;
+    }
+
+    private Frame resize(RelayedClient client, long size) {
+        Frame frame = frames.computeIfAbsent(client, _ -> new Frame());
+        bytes += size - frame.bytes;
+        frame.bytes = size;
+        return frame;
+    }
+
+    private boolean isFull() {
+        return bytes >= limits.assemblyBytes();
+    }
+
+    /** Counts a frame that has arrived, until {@link #release}. */
+    void completed(RelayedClient client, int length) {
+        if (length > limits.smallFrameBytes()) {
+            resize(client, length).isComplete = true;
+            complete++;
+        }
+    }
+
+    /** Forgets the frame of a client, and passes on the clients that may be read again. */
+    void release(RelayedClient client, Consumer<RelayedClient> resume) {
+        Frame frame = frames.remove(client);
+        if (frame != null) {
+            bytes -= frame.bytes;
+            complete -= frame.isComplete ? 1 : 0;
+            finishing = client.equals(finishing) ? null : finishing;
+            paused.remove(client);
+            paused.forEach(resume);
+        }
+    }
+
+    /** The clients that keep others waiting, because they have sent too little in the last second. */
+    List<RelayedClient> tooSlow(long now) {
+        List<RelayedClient> slow = new ArrayList<>();
+        frames.forEach((client, frame) -> {
+            if (client.reading && now - frame.periodNanos >= PERIOD_NANOS) {
+                if (isFull() && frame.bytes - frame.periodBytes < limits.unsentBytes()) {
+                    slow.add(client);
+                }
+                frame.periodNanos = now;
+                frame.periodBytes = frame.bytes;
+            }
+        });
+        return slow;
+    }
+}
