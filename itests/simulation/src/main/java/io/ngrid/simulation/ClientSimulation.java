@@ -49,7 +49,7 @@ final class ClientSimulation {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final long TIMEOUT = 10 * SECOND;
     private static final long LEASE = 3 * SECOND;
-    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
     private static final String AWAITED = "open.awaited";
     private static final String EMPTY = "open.empty";
 
@@ -227,7 +227,7 @@ final class ClientSimulation {
             lost.crash(random.nextBoolean() ? Loss.NONE : Loss.RANDOM);
         }
         // The frozen relay may outlast the sessions, and then forwards what it has read before.
-        cluster.time().runFor(Plan.pick(random, 6, 10) * SECOND);
+        cluster.time().runFor(Plan.pick(random, 6, 12) * SECOND);
         for (ClientLedger ledger : ledgers) {
             require(ledger.longestStallNanos <= 5 * SECOND, "[K3]", () -> "the calls of " + ledger.client + " stall for " + ledger.longestStallNanos + " ns without " + lost);
         }
@@ -244,7 +244,7 @@ final class ClientSimulation {
                 cluster.time().tryRunUntil(() -> !ledger.isIdle(), SECOND);
                 cluster.time().runFor(random.nextLong(8_000_000)); // some of its calls are executed, but not answered
                 faults++;
-                long nanos = round == 0 ? 16 * SECOND : random.nextLong(4 * SECOND);
+                long nanos = round == 0 ? 19 * SECOND : random.nextLong(4 * SECOND);
                 switch (random.nextInt(round == 0 ? 2 : 4)) {
                     case 0 -> client.cutOff(nanos);
                     case 1 -> {
@@ -258,7 +258,7 @@ final class ClientSimulation {
                     }
                 }
             }
-            cluster.time().runFor((round == 0 ? 18 : 5) * SECOND);
+            cluster.time().runFor((round == 0 ? 21 : 5) * SECOND);
         }
         ledgers.forEach(ClientLedger::stop);
         await("[K3]", "the end of all calls", 10, () -> ledgers.stream().allMatch(ClientLedger::isIdle));

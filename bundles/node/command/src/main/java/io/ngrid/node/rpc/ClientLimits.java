@@ -61,6 +61,11 @@ public record ClientLimits(SizeLimits sizes) {
         return sizes.frameBytes() / 16;
     }
 
+    /** The results that an idle client may leave unsettled. It exceeds the result of the write that settles the others. */
+    public long idleResultBytes() {
+        return Math.max(1 << 10, sizes.largeResultBytes());
+    }
+
     /** The results that the sessions of all clients remember, from which each may keep only a sixteenth of its own limit. */
     public long totalRememberedBytes() {
         return 4L * sizes.frameBytes();

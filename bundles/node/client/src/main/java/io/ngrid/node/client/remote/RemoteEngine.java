@@ -129,7 +129,7 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
             proxy.tick(now);
         }
         next = followed.tick(now, next, this::viewTimeout);
-        if (unsettledBytes >= limits.largeResultBytes() && !retired) {
+        if (unsettledBytes >= limits.clients().idleResultBytes() && !retired) {
             if (settleNanos - now <= 0) {
                 unsettledBytes = 0;
                 completions.add(host::probe);

@@ -59,7 +59,7 @@ final class ClientResults {
             Unsettled known = unsettled.get(session);
             if (known == null || known.sequence != results.lowest()) {
                 unsettled.put(session, new Unsettled(results.lowest(), now));
-            } else if (results.bytes() >= limits.sizes().largeResultBytes() && now - known.sinceNanos >= PATIENCE_NANOS) {
+            } else if (results.bytes() >= limits.idleResultBytes() && now - known.sinceNanos >= PATIENCE_NANOS) {
                 overdue.add(session);
             }
         });
