@@ -1,23 +1,20 @@
 package io.ngrid.api;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A cluster node that runs in this process. In OSGi the node is a service with the property {@code ngrid.node}. Outside
+ * A cluster node that runs in this process. It adds to {@link Grid} what needs a replica or membership.
+ *
+ * <p>In OSGi the node is a service with the property {@code ngrid.node}. Outside
  * OSGi, start one with {@code io.ngrid.node.NGridNodes.start}.
  *
  * <p>All methods are thread-safe. Getters return the state that the node last published, and never block.
  */
 @ProviderType
-public interface NGridNode extends AutoCloseable {
-    /** The maximum number of parts in one call of {@code atomically}. */
-    int MAX_PARTS = 10_000;
-
+public interface NGridNode extends Grid, AutoCloseable {
     /**
      * Returns the ID of this node.
      *
@@ -39,6 +36,7 @@ public interface NGridNode extends AutoCloseable {
      * @return empty until this node has joined a cluster, and while it reads its files
      * @since 1.12
      */
+    @Override
     default Optional<UUID> clusterId() {
         return Optional.empty();
     }
@@ -57,6 +55,7 @@ public interface NGridNode extends AutoCloseable {
      * @return {@code true} if, as far as this node knows, calls can currently be served
      * @since 1.3
      */
+    @Override
     default boolean canServe() {
         NodeState state = state();
         return state == NodeState.LEADER || state == NodeState.FOLLOWER;
@@ -67,6 +66,7 @@ public interface NGridNode extends AutoCloseable {
      *
      * @return the explanation, or an empty string if the node is healthy
      */
+    @Override
     String reason();
 
     /**
@@ -104,73 +104,12 @@ public interface NGridNode extends AutoCloseable {
      */
     List<MapSettings> maps();
 
-    /**
-     * Returns a handle for the named queue. If the queue does not exist, it is created with default settings and the
-     * name and classes of the codec.
-     *
-     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the queue exists with a different codec or has one of the codec's classes at a
-     * different position.
-     *
-     * @param name the name of the queue
-     * @param codec the codec for the elements
-     * @param <E> the type of the elements
-     * @return the queue
-     * @throws ConfigurationException if the name is invalid
-     */
-    <E> DistributedQueue<E> queue(String name, Codec<E> codec);
-
-    /**
-     * Returns a handle for a queue, which is created with the given settings if it does not exist.
-     *
-     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the queue exists with a different codec or different classes.
-     *
-     * <p>The other settings are a declaration. A value applies to an existing queue if the program has changed it, and
-     * has no effect if the program only repeats it, so a restart undoes no {@link #changeQueue}. A setting that is
-     * unset changes nothing, except that it removes a limit that drops data and that the program's previous run has
-     * declared. So pass the same settings everywhere, or open the queue by name. A value that would drop stored
-     * elements waits until it drops none. The capacity and the full policy are declared together, unless both are the defaults.
-     *
-     * @param settings the settings; their codec name takes precedence over {@code codec.name()}
-     * @param codec the codec for the elements
-     * @param <E> the type of the elements
-     * @return the queue
-     */
-    <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec);
-
-    /**
-     * Returns a handle for the named map. If the map does not exist, it is created with default settings and the names
-     * and classes of the codecs.
-     *
-     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the map exists with different codecs or has one of their classes at a different
-     * position.
-     *
-     * @param name the name of the map
-     * @param keys the codec for the keys
-     * @param values the codec for the values
-     * @param <K> the type of the keys
-     * @param <V> the type of the values
-     * @return the map
-     * @throws ConfigurationException if the name is invalid
-     */
+    /** Returns a handle for a map, with the methods that need a replica. */
+    @Override
     <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
 
-    /**
-     * Returns a handle for a map, which is created with the given settings if it does not exist.
-     *
-     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
-     * {@link ConfigurationException} if the map exists with different codecs or different classes. Its time to
-     * live is a declaration, as in {@link #queue(QueueSettings, Codec)}.
-     *
-     * @param settings the settings
-     * @param keys the codec for the keys
-     * @param values the codec for the values
-     * @param <K> the type of the keys
-     * @param <V> the type of the values
-     * @return the map
-     */
+    /** Returns a handle for a map, with the methods that need a replica. */
+    @Override
     <K, V> DistributedMap<K, V> map(MapSettings settings, Codec<K> keys, Codec<V> values);
 
     /**
@@ -249,28 +188,12 @@ public interface NGridNode extends AutoCloseable {
         return List.of();
     }
 
-    /**
-     * Returns a handle for the named topic, which is created like a queue; see {@link #queue(String, Codec)}.
-     *
-     * @param name the name of the topic
-     * @param codec the codec for the elements
-     * @param <E> the type of the elements
-     * @return the topic
-     * @throws ConfigurationException if the name is invalid
-     * @since 1.5
-     */
+    /** Returns a handle for a topic, with the methods that need a replica. */
+    @Override
     <E> DistributedTopic<E> topic(String name, Codec<E> codec);
 
-    /**
-     * Returns a handle for a topic, which is created with the given settings if it does not exist; see
-     * {@link #queue(QueueSettings, Codec)}.
-     *
-     * @param settings the settings
-     * @param codec the codec for the elements
-     * @param <E> the type of the elements
-     * @return the topic
-     * @since 1.5
-     */
+    /** Returns a handle for a topic, with the methods that need a replica. */
+    @Override
     <E> DistributedTopic<E> topic(TopicSettings settings, Codec<E> codec);
 
     /**
@@ -304,16 +227,6 @@ public interface NGridNode extends AutoCloseable {
      * @since 1.5
      */
     void deleteTopic(String name, boolean force);
-
-    /**
-     * Returns the settings of one queue, as far as this node knows. Does not block.
-     *
-     * @param name the name of a queue, which may be temporary, or the {@linkplain Names#ofTopic qualified name} of a
-     *     topic
-     * @return the settings; empty if this node does not know the queue
-     * @since 1.5
-     */
-    Optional<QueueSettings> queueSettings(String name);
 
     /**
      * Returns the settings of one map, as far as this node knows. Does not block.
@@ -365,140 +278,6 @@ public interface NGridNode extends AutoCloseable {
      * @since 1.5
      */
     <E> TemporaryQueue<E> resumeTemporaryQueue(String name, Codec<E> codec);
-
-    /**
-     * Applies acknowledgements, offers and map updates as one atomic operation. Either all parts are applied, in the
-     * given order and in a single log entry, or none is. A worker that acknowledges its input and writes its output
-     * this way processes each element exactly once, even if a process or node fails:
-     *
-     * <pre>{@code
-     * AtomicResult result =
-     *         node.atomically(order.acking(), invoices.offering(invoice), totals.putting(customer, total));
-     * }</pre>
-     *
-     * <p>Conditions and queue capacity are evaluated against the state before the operation, plus the capacity that its
-     * acknowledgements free. If the operation includes an acknowledgement, an unknown outcome needs no handling: either
-     * all parts were applied or the element will be redelivered.
-     *
-     * @param parts 1 to {@value #MAX_PARTS} parts with a total size of at most 8 MiB
-     * @return the result, which identifies the responsible part if the operation was not applied
-     * @throws StaleDeliveryException if a delivery is no longer valid; no part was applied
-     * @throws IllegalStateException if only some deduplication keys are duplicates, not counting the offers that may be
-     *     {@linkplain OfferOptions#withDuplicateOmitted omitted}; no part was applied
-     * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
-     * @since 1.1
-     */
-    default AtomicResult atomically(AtomicPart... parts) {
-        return atomically(List.of(parts));
-    }
-
-    /**
-     * Applies a list of parts as one atomic operation; see {@link #atomically(AtomicPart...)}.
-     *
-     * @param parts the parts
-     * @return the result
-     * @since 1.1
-     */
-    AtomicResult atomically(List<? extends AtomicPart> parts);
-
-    /**
-     * The asynchronous form of {@link #atomically(List)}. It uses no thread while it waits, and the operations that one
-     * thread starts are applied in that order. Like {@link DistributedQueue#offerAsync(Object)}, it blocks only while
-     * the node has too many calls in progress.
-     *
-     * @param parts the parts
-     * @return a future of the result, or of the exception that {@code atomically} would throw
-     * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
-     * @since 1.5
-     */
-    CompletableFuture<AtomicResult> atomicallyAsync(List<? extends AtomicPart> parts);
-
-    /**
-     * Applies a list of parts atomically and idempotently. Repeated calls with the same ID apply them only once, even
-     * across restarts of the calling process. Use this method for operations without an acknowledgement, which cannot
-     * otherwise be retried safely after an unknown outcome.
-     *
-     * @param id the ID that distinguishes this operation from the producer's other operations
-     * @param parts the parts
-     * @return the result; for a repeated ID, the result of the original call
-     * @throws OutcomeUnknownException if the producer has already used a higher sequence number
-     * @throws IllegalArgumentException if the ID was used for an offer. The parts of two atomic operations are not
-     *     compared
-     * @since 1.1
-     */
-    AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts);
-
-    /**
-     * Returns a handle for the named lock, with {@link DistributedLock#DEFAULT_LEASE}. Does not contact the cluster.
-     *
-     * @param name the name of the lock, which {@linkplain Names#checkLock can be any text}
-     * @return the lock
-     * @throws ConfigurationException if the name is invalid
-     * @since 1.4
-     */
-    default DistributedLock lock(String name) {
-        return lock(name, DistributedLock.DEFAULT_LEASE);
-    }
-
-    /**
-     * Returns a handle for the named lock. Does not contact the cluster. In OSGi, the locks that a bundle holds are
-     * lost when it stops. Each is free once its holder closes it, or when its lease expires.
-     *
-     * @param name the name of the lock, which {@linkplain Names#checkLock can be any text}
-     * @param lease how long the lock stays held after its holder has died, from one second to one hour
-     * @return the lock
-     * @throws ConfigurationException if the name is invalid
-     * @throws IllegalArgumentException if the lease is out of range
-     * @since 1.4
-     */
-    DistributedLock lock(String name, Duration lease);
-
-    /**
-     * Registers an instance of a singleton, with {@link DistributedLock#DEFAULT_LEASE}; see
-     * {@link #singleton(String, Duration, ClusterSingleton)}.
-     *
-     * @param name the name of the singleton and of its lock
-     * @param singleton the instance
-     * @return the registration
-     * @since 1.4
-     */
-    default SingletonRegistration singleton(String name, ClusterSingleton singleton) {
-        return singleton(name, DistributedLock.DEFAULT_LEASE, singleton);
-    }
-
-    /**
-     * Registers an instance of a singleton, with {@link SingletonRegistration#DEFAULT_SHUTDOWN_GRACE}; see
-     * {@link #singleton(String, Duration, Duration, ClusterSingleton)}.
-     *
-     * @param name the name of the singleton and of its lock
-     * @param lease how long the other instances wait after this one has died, from one second to one hour
-     * @param singleton the instance
-     * @return the registration; close it to withdraw the instance
-     * @throws ConfigurationException if the name is invalid
-     * @throws IllegalArgumentException if the lease is out of range
-     * @throws NodeClosedException if the node is closing or closed
-     * @since 1.4
-     */
-    default SingletonRegistration singleton(String name, Duration lease, ClusterSingleton singleton) {
-        return singleton(name, lease, SingletonRegistration.DEFAULT_SHUTDOWN_GRACE, singleton);
-    }
-
-    /**
-     * Registers an instance of a singleton. Of all instances with this name in the cluster, one runs at a time. This
-     * method does not wait for the cluster.
-     *
-     * @param name the name of the singleton and of its lock
-     * @param lease how long the other instances wait after this one has died, from one second to one hour
-     * @param shutdownGrace how long {@link ClusterSingleton#stop} may run before it is interrupted, from zero to one
-     *     hour
-     * @param singleton the instance
-     * @return the registration; close it to withdraw the instance
-     * @throws ConfigurationException if the name is invalid
-     * @throws IllegalArgumentException if the lease or the grace period is out of range
-     * @throws NodeClosedException if the node is closing or closed
-     * @since 1.5
-     */
-    SingletonRegistration singleton(String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton);
 
     /**
      * Offers an element on a schedule. Each occurrence is offered once in the cluster, however many nodes declare the

@@ -14,6 +14,8 @@
  *       {@link io.ngrid.api.NGridConfig}, {@link io.ngrid.api.PeerAddress}, {@link io.ngrid.api.Durability},
  *       {@link io.ngrid.api.Membership}, {@link io.ngrid.api.Handback}, {@link io.ngrid.api.Replace},
  *       {@link io.ngrid.api.Tls}, {@link io.ngrid.api.TlsVerify}.
+ *   <li><b>Run on a node or a client:</b> {@link io.ngrid.api.Grid}, {@link io.ngrid.api.NGridClient},
+ *       {@link io.ngrid.api.SharedMap}, {@link io.ngrid.api.SharedTopic}.
  *   <li><b>Observe the cluster:</b> {@link io.ngrid.api.NGridListener}, {@link io.ngrid.api.NodeState},
  *       {@link io.ngrid.api.NodeInfo}, {@link io.ngrid.api.NodeId}.
  *   <li><b>Offer and publish:</b> {@link io.ngrid.api.DistributedQueue}, {@link io.ngrid.api.DistributedTopic},

@@ -1,6 +1,6 @@
 package io.ngrid.runtime;
 
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,7 +74,7 @@ public final class Outboxes {
         Status status();
     }
 
-    private record Running(NGridNode node, Source outbox) {}
+    private record Running(Grid grid, Source outbox) {}
 
     private static final List<Running> RUNNING = new CopyOnWriteArrayList<>();
 
@@ -111,11 +111,11 @@ public final class Outboxes {
     /**
      * Registers an outbox.
      *
-     * @param node the node to which it relays
+     * @param grid the node or client to which it relays
      * @param outbox the outbox
      */
-    public static void add(NGridNode node, Source outbox) {
-        RUNNING.add(new Running(node, outbox));
+    public static void add(Grid grid, Source outbox) {
+        RUNNING.add(new Running(grid, outbox));
     }
 
     /**
@@ -128,14 +128,14 @@ public final class Outboxes {
     }
 
     /**
-     * Reads the outboxes of some nodes.
+     * Reads the outboxes of some nodes or clients.
      *
-     * @param nodes selects among the nodes that the outboxes were started with
+     * @param grids selects among those that the outboxes were started with
      * @return one status for each outbox
      */
-    public static List<Status> statusesOf(Predicate<NGridNode> nodes) {
+    public static List<Status> statusesOf(Predicate<Grid> grids) {
         return RUNNING.stream()
-                .filter(running -> nodes.test(running.node()))
+                .filter(running -> grids.test(running.grid()))
                 .map(running -> running.outbox().status())
                 .toList();
     }

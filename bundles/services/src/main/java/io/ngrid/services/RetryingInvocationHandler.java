@@ -5,7 +5,6 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NGridNode;
@@ -13,6 +12,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.spi.held.EntryOwner;
 import java.lang.ref.Reference;
@@ -214,7 +214,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
                 }
                 try {
                     Object result = invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline));
-                    return method.getDeclaringClass() == DistributedTopic.class
+                    return SharedTopic.class.isAssignableFrom(method.getDeclaringClass())
                             ? wrapSubscription(result, node)
                             : wrapResult(result, node, args);
                 } catch (NotExecutedException e) {

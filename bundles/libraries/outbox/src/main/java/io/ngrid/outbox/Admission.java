@@ -1,13 +1,12 @@
 package io.ngrid.outbox;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
 import io.ngrid.runtime.Outboxes;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +17,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the table of a relay, and decides whether it serves the node's cluster. It does if the {@link OutboxMap} has its identity, if it has
+ * Identifies the table of a relay, and decides whether it serves the relay's cluster. It does if the {@link OutboxMap} has its identity, if it has
  * a row that admits the cluster, or if it has never been used. Otherwise an instance that has formed a cluster of its own by mistake would take
  * jobs that no worker sees. Thread-safe.
  */
@@ -28,7 +27,7 @@ final class Admission {
 
     private record Decision(Table table, UUID cluster, boolean served) {}
 
-    private final NGridNode node;
+    private final Grid grid;
     private final DataSource dataSource;
     private final ThreadFactory threads;
     private final AtomicReference<CompletableFuture<@Nullable Throwable>> requested =
@@ -38,8 +37,8 @@ final class Admission {
     private volatile @Nullable Table known;
     private volatile @Nullable Decision decision;
 
-    Admission(NGridNode node, DataSource dataSource, ThreadFactory threads) {
-        this.node = node;
+    Admission(Grid grid, DataSource dataSource, ThreadFactory threads) {
+        this.grid = grid;
         this.dataSource = dataSource;
         this.threads = threads;
     }
@@ -70,7 +69,7 @@ final class Admission {
      * @throws ConfigurationException if it serves only other clusters, or if the database is not supported
      */
     synchronized Table check() throws SQLException {
-        UUID cluster = node.clusterId().orElse(null);
+        UUID cluster = grid.clusterId().orElse(null);
         Table table;
         boolean admitted;
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
@@ -85,7 +84,7 @@ final class Admission {
             }
             known = stored;
             if (cluster == null) {
-                throw new NoQuorumException(node.reason());
+                throw new NoQuorumException(grid.reason());
             }
             table = stored == null ? TableIdentity.create(connection, cluster) : stored;
             known = table;
@@ -99,15 +98,15 @@ final class Admission {
         if (admitted) {
             decision = new Decision(table, cluster, true);
         }
-        if (!node.canServe()) {
-            throw new NoQuorumException(node.reason());
+        if (!grid.canServe()) {
+            throw new NoQuorumException(grid.reason());
         }
-        admitted = admitted || OutboxMap.hasTable(node, table) || isUnused(table, cluster);
+        admitted = admitted || OutboxMap.hasTable(grid, table) || isUnused(table, cluster);
         decision = new Decision(table, cluster, admitted);
         if (!admitted) {
             throw refusal(cluster);
         }
-        OutboxMap.open(node).computeIfAbsent(OutboxMap.key(table), _ -> new byte[0]);
+        OutboxMap.open(grid).computeIfAbsent(OutboxMap.key(table), _ -> new byte[0]);
         try (RelayConnection connection = RelayConnection.open(dataSource)) {
             OutboxTable.delete(connection, TableIdentity.grants(connection, cluster));
         }
@@ -178,14 +177,14 @@ final class Admission {
             return true;
         }
         // The only voter is its own quorum, and is what an instance without its peers becomes.
-        boolean isAlone = node.members().equals(List.of(node.id()));
+        boolean isAlone = LocalNode.isOnlyVoter(grid);
         boolean mayAssume = !isAlone && !new Decision(table, cluster, false).equals(decision);
-        if (mayAssume && !node.canServe()) {
+        if (mayAssume && !grid.canServe()) {
             return false;
         }
         try {
             // This needs no connection, of which the callers may hold all.
-            if (OutboxMap.hasTable(node, table)) {
+            if (OutboxMap.hasTable(grid, table)) {
                 if (table.equals(known)) {
                     decision = new Decision(table, cluster, true);
                 }
@@ -212,8 +211,7 @@ final class Admission {
 
     private ConfigurationException refusal(UUID cluster) {
         return new ConfigurationException("the outbox's table in " + location
-                + " belongs to another cluster than that of node " + node.id()
-                + ", whose voters are " + node.members() + ". If the node should have joined that cluster, correct its"
-                + " peers. To let the table serve this cluster too, run: " + TableIdentity.grant(cluster));
+                + " belongs to another cluster than that of " + LocalNode.describeWithRemedy(grid)
+                + ". To let the table serve this cluster too, run: " + TableIdentity.grant(cluster));
     }
 }

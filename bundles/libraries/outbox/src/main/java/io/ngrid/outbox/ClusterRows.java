@@ -3,7 +3,7 @@ package io.ngrid.outbox;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.joining;
 
-import io.ngrid.api.DistributedMap;
+import io.ngrid.api.SharedMap;
 import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ record ClusterRows(@Nullable UUID current, String condition) {
     private static final String KEY = "clusters";
 
     /** Reads the list, after adding the current ID. */
-    static ClusterRows read(DistributedMap<String, byte[]> records, @Nullable UUID current) {
+    static ClusterRows read(SharedMap<String, byte[]> records, @Nullable UUID current) {
         byte[] ids = records.get(KEY);
         if (current != null && !text(ids).contains(current.toString())) {
             ids = records.compute(

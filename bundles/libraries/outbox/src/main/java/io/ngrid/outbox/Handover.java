@@ -2,13 +2,13 @@ package io.ngrid.outbox;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
-import io.ngrid.api.DistributedMap;
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.Printable;
+import io.ngrid.api.SharedMap;
 import io.ngrid.api.SubscriptionFullException;
 import io.ngrid.api.Versioned;
 import java.sql.SQLException;
@@ -51,17 +51,17 @@ final class Handover {
         DESTINATION
     }
 
-    private final NGridNode node;
+    private final Grid grid;
     private final OutboxTable table;
     private final Admission admission;
     private final PendingCreations creations;
 
-    private @Nullable DistributedMap<String, byte[]> batches;
+    private @Nullable SharedMap<String, byte[]> batches;
     private @Nullable Table admitted;
     private @Nullable ClusterRows ownRows;
 
-    Handover(NGridNode node, OutboxTable table, Admission admission, PendingCreations creations) {
-        this.node = node;
+    Handover(Grid grid, OutboxTable table, Admission admission, PendingCreations creations) {
+        this.grid = grid;
         this.table = table;
         this.admission = admission;
         this.creations = creations;
@@ -70,7 +70,7 @@ final class Handover {
     /** Returns the table, and throws unless it serves the cluster. */
     Table admit() throws SQLException {
         if (admitted == null
-                || !admitted.equals(admission.servingTable(node.clusterId().orElse(null)))) {
+                || !admitted.equals(admission.servingTable(grid.clusterId().orElse(null)))) {
             admitted = admission.check();
             var _ = ownRows(); // a backup from now on has the ID that the rows get
         }
@@ -84,7 +84,7 @@ final class Handover {
     }
 
     private ClusterRows ownRows() {
-        UUID current = node.clusterId().orElse(null);
+        UUID current = grid.clusterId().orElse(null);
         if (ownRows == null || !Objects.equals(ownRows.current(), current)) {
             ownRows = ClusterRows.read(batches(), current);
         }
@@ -145,7 +145,7 @@ final class Handover {
         parts.add(batches().putting(key, SentBatch.encode(rows)));
         AtomicResult result;
         try {
-            result = node.atomically(parts);
+            result = grid.atomically(parts);
         } catch (RuntimeException e) {
             return refused(rows, e);
         }
@@ -181,9 +181,9 @@ final class Handover {
         return new Refused(rows, rows.size() == 1, cause, reason);
     }
 
-    private DistributedMap<String, byte[]> batches() {
+    private SharedMap<String, byte[]> batches() {
         if (batches == null) {
-            batches = OutboxMap.open(node);
+            batches = OutboxMap.open(grid);
         }
         return batches;
     }

@@ -3,11 +3,13 @@ package io.ngrid.outbox;
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.Printable;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.runtime.TraceHook;
 import io.ngrid.runtime.Tracing;
 import java.sql.Connection;
@@ -41,45 +43,57 @@ import javax.sql.DataSource;
 public final class Outbox implements AutoCloseable {
     private static final long CLUSTER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final NGridNode node;
+    private final Grid grid;
     private final RelayThread relay;
 
     /** Whether a call has used the table of another relay. The first statement of each call would then often be in vain. */
     private volatile boolean isRouted;
 
-    private Outbox(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
-        this.node = node;
-        this.relay = new RelayThread(node, dataSource, ready);
+    private Outbox(Grid grid, DataSource dataSource, BooleanSupplier ready) {
+        this.grid = grid;
+        this.relay = new RelayThread(grid, dataSource, ready);
     }
 
     /**
      * Starts a relay, and waits at most 10 seconds for its first contact with the database. Neither the database nor a quorum has to be available.
      *
-     * @param node the node whose cluster receives the elements
+     * @param grid the node or client whose cluster receives the elements
      * @param dataSource gives the relay its own connections to the database and schema of the application's connections
-     * @return the outbox, which the application closes before the node and the data source
+     * @return the outbox, which the application closes before the grid and the data source
      * @throws io.ngrid.api.ConfigurationException if the database is not PostgreSQL, MySQL, MariaDB or H2
+     * @since 1.13
      */
-    public static Outbox start(NGridNode node, DataSource dataSource) {
-        return start(node, dataSource, () -> true);
+    public static Outbox start(Grid grid, DataSource dataSource) {
+        return start(grid, dataSource, () -> true);
     }
 
     /**
      * Starts a relay that sends nothing until the application is ready. Otherwise a publication that waits in the table could miss a
      * subscription that the application creates as soon as there is a quorum.
      *
-     * @param node the node whose cluster receives the elements
-     * @param dataSource as for {@link #start(NGridNode, DataSource)}
+     * @param grid the node or client whose cluster receives the elements
+     * @param dataSource as for {@link #start(Grid, DataSource)}
      * @param ready is called by the relay's thread until it has returned {@code true} once; must not block
      * @return the outbox
+     * @since 1.13
      */
-    public static Outbox start(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
+    public static Outbox start(Grid grid, DataSource dataSource, BooleanSupplier ready) {
         Outbox outbox = new Outbox(
-                Objects.requireNonNull(node, "node"),
+                Objects.requireNonNull(grid, "grid"),
                 Objects.requireNonNull(dataSource, "dataSource"),
                 Objects.requireNonNull(ready, "ready"));
         outbox.relay.start();
         return outbox;
+    }
+
+    /** Equals {@link #start(Grid, DataSource)}. Programs that were compiled against 1.12 link to this signature. */
+    public static Outbox start(NGridNode node, DataSource dataSource) {
+        return start((Grid) node, dataSource);
+    }
+
+    /** Equals {@link #start(Grid, DataSource, BooleanSupplier)}. Programs that were compiled against 1.12 link to this signature. */
+    public static Outbox start(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
+        return start((Grid) node, dataSource, ready);
     }
 
     /**
@@ -96,7 +110,7 @@ public final class Outbox implements AutoCloseable {
     }
 
     /**
-     * Offers an element if the connection's transaction commits. Needs no quorum, once the node has joined its cluster.
+     * Offers an element if the connection's transaction commits. Needs no quorum, once the {@linkplain Grid#clusterId ID of the cluster} is known.
      *
      * @param connection a connection with an open transaction, which this method neither commits nor closes
      * @param queue the queue
@@ -107,7 +121,7 @@ public final class Outbox implements AutoCloseable {
      * @throws IllegalStateException if the connection is in auto-commit mode, or if neither this outbox nor another running one of this process
      *     relays its table
      * @throws io.ngrid.api.ConfigurationException if the table serves only other clusters; the message has the statement that admits this one
-     * @throws NoQuorumException if the node has never joined a cluster, and does not within 10 seconds
+     * @throws NoQuorumException if the ID of the cluster does not become known within 10 seconds
      * @throws IllegalArgumentException if the element and its options exceed 8,000,000 bytes, or if it would expire during its delay
      */
     public <E> void offer(Connection connection, DistributedQueue<E> queue, E element, OfferOptions options)
@@ -116,15 +130,16 @@ public final class Outbox implements AutoCloseable {
     }
 
     /**
-     * Like {@link #publish(Connection, DistributedTopic, Object, OfferOptions)}, without options.
+     * Like {@link #publish(Connection, SharedTopic, Object, OfferOptions)}, without options.
      *
      * @param connection a connection with an open transaction
      * @param topic the topic
      * @param element the element
      * @param <E> the type of the elements
      * @throws SQLException if the row cannot be inserted
+     * @since 1.13
      */
-    public <E> void publish(Connection connection, DistributedTopic<E> topic, E element) throws SQLException {
+    public <E> void publish(Connection connection, SharedTopic<E> topic, E element) throws SQLException {
         publish(connection, topic, element, OfferOptions.NONE);
     }
 
@@ -138,10 +153,22 @@ public final class Outbox implements AutoCloseable {
      * @param options its options
      * @param <E> the type of the elements
      * @throws SQLException if the row cannot be inserted
+     * @since 1.13
      */
-    public <E> void publish(Connection connection, DistributedTopic<E> topic, E element, OfferOptions options)
+    public <E> void publish(Connection connection, SharedTopic<E> topic, E element, OfferOptions options)
             throws SQLException {
         insert(connection, () -> topic.publishing(element, options));
+    }
+
+    /** Equals {@link #publish(Connection, SharedTopic, Object)}. Programs that were compiled against 1.12 link to this signature. */
+    public <E> void publish(Connection connection, DistributedTopic<E> topic, E element) throws SQLException {
+        publish(connection, (SharedTopic<E>) topic, element);
+    }
+
+    /** Equals {@link #publish(Connection, SharedTopic, Object, OfferOptions)}. Programs that were compiled against 1.12 link to this signature. */
+    public <E> void publish(Connection connection, DistributedTopic<E> topic, E element, OfferOptions options)
+            throws SQLException {
+        publish(connection, (SharedTopic<E>) topic, element, options);
     }
 
     /** Makes the relay read the table now. Without this call after a commit, the elements wait for its next poll. Does not block. */
@@ -163,7 +190,7 @@ public final class Outbox implements AutoCloseable {
             throw new IllegalStateException("the outbox needs an open transaction, but the connection is in auto-commit"
                     + " mode; call setAutoCommit(false) before the writes that the element belongs to");
         }
-        UUID cluster = node.clusterId().orElseGet(this::awaitCluster);
+        UUID cluster = grid.clusterId().orElseGet(this::awaitCluster);
         AtomicPart.OfferWithOptions offer = (AtomicPart.OfferWithOptions) encoder.get();
         requireDeliverable(offer.options());
         TraceHook hook = Tracing.hook();
@@ -182,18 +209,18 @@ public final class Outbox implements AutoCloseable {
     private UUID awaitCluster() {
         long limit = TimeUnit.SECONDS.toNanos(Admission.WAIT_SECONDS);
         for (long since = System.nanoTime(); ; LockSupport.parkNanos(CLUSTER_POLL_NANOS)) {
-            NodeState state = node.state();
-            Optional<UUID> cluster = node.clusterId();
+            boolean isStarting = LocalNode.isIn(grid, NodeState.STARTING);
+            Optional<UUID> cluster = grid.clusterId();
             if (cluster.isPresent()) {
                 return cluster.get();
-            } else if (state == NodeState.STARTING) {
+            } else if (isStarting) {
                 since = System.nanoTime();
             }
             if (System.nanoTime() - since >= limit
-                    || state == NodeState.CLOSED
+                    || LocalNode.isIn(grid, NodeState.CLOSED)
                     || Thread.currentThread().isInterrupted()) {
-                throw new NoQuorumException("not executed: the outbox cannot assign a row to a cluster before node "
-                        + node.id() + " has joined one: " + node.reason());
+                throw new NoQuorumException("not executed: the outbox cannot assign a row to a cluster before "
+                        + LocalNode.describe(grid) + " has joined one: " + grid.reason());
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.ngrid.outbox;
 
 import io.ngrid.api.AtomicPart;
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,15 +12,15 @@ import java.util.function.Supplier;
  * codec, but a row has only a name and bytes. So one part is kept for each. Thread-safe.
  */
 final class PendingCreations {
-    private final NGridNode node;
+    private final Grid grid;
     private final Map<String, AtomicPart> parts = new ConcurrentHashMap<>();
 
-    PendingCreations(NGridNode node) {
-        this.node = node;
+    PendingCreations(Grid grid) {
+        this.grid = grid;
     }
 
     void addIfUnconfirmed(AtomicPart.OfferWithOptions offer) {
-        if (!node.canServe() || node.queueSettings(offer.queue()).isEmpty()) {
+        if (!grid.canServe() || grid.queueSettings(offer.queue()).isEmpty()) {
             // The node recognizes the array. The options could make the step fail for a reason of that one row.
             parts.put(offer.queue(), new AtomicPart.Offer(offer.queue(), offer.element(), Duration.ZERO));
         }
@@ -34,7 +34,7 @@ final class PendingCreations {
     void complete(String destination, Supplier<AtomicPart> unmet) {
         AtomicPart offer = parts.get(destination);
         if (offer != null) {
-            var _ = node.atomically(unmet.get(), offer);
+            var _ = grid.atomically(unmet.get(), offer);
             parts.remove(destination, offer);
         }
     }

@@ -1,6 +1,6 @@
 package io.ngrid.outbox;
 
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import java.sql.SQLException;
@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,7 @@ final class Relay {
         AT_ONCE
     }
 
-    private final NGridNode node;
+    private final Grid grid;
     private final OutboxTable table;
     private final Handover handover;
     private final Map<String, Lane> lanes = new HashMap<>();
@@ -51,8 +52,8 @@ final class Relay {
 
     private long nextWarningNanos = System.nanoTime();
 
-    Relay(NGridNode node, OutboxTable table, Handover handover) {
-        this.node = node;
+    Relay(Grid grid, OutboxTable table, Handover handover) {
+        this.grid = grid;
         this.table = table;
         this.handover = handover;
     }
@@ -184,11 +185,10 @@ final class Relay {
     /** Such a row would block its destination for good. A wrong guess only delays the row and its ordering key. */
     private boolean mayNeverFit(Row row) {
         String name = row.destination();
-        return node.queues().stream()
-                .filter(queue -> Names.isTopic(name)
-                        ? Names.unqualified(name).equals(queue.deliveries().topic())
-                        : name.equals(queue.name()))
-                .map(QueueSettings::deliveries)
+        Stream<QueueSettings> queues = Names.isTopic(name)
+                ? LocalNode.subscriptions(grid, Names.unqualified(name))
+                : grid.queueSettings(name).stream();
+        return queues.map(QueueSettings::deliveries)
                 .anyMatch(queue -> queue.capacityBytes() != null
                         && queue.capacityBytes() < (long) row.content().length + ELEMENT_OVERHEAD_BYTES);
     }

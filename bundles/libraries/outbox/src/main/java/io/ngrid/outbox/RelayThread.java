@@ -1,8 +1,8 @@
 package io.ngrid.outbox;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridException;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.Printable;
 import io.ngrid.runtime.Outboxes;
@@ -38,7 +38,7 @@ final class RelayThread {
     /** The interval between two counts is at least this multiple of their duration, because a large backlog makes them slow. */
     private static final int TOTALS_INTERVAL_FACTOR = 20;
 
-    private final NGridNode node;
+    private final Grid grid;
     private final OutboxTable table;
     private final Admission admission;
     private final PendingCreations creations;
@@ -65,7 +65,7 @@ final class RelayThread {
     private long totalsDueNanos = System.nanoTime();
     private @Nullable String reportedCluster;
 
-    RelayThread(NGridNode node, DataSource dataSource, BooleanSupplier ready) {
+    RelayThread(Grid grid, DataSource dataSource, BooleanSupplier ready) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         // A DataSource that routes by a thread-local value must lead all threads of the relay to the same table.
         ThreadFactory factory = Thread.ofPlatform()
@@ -79,12 +79,12 @@ final class RelayThread {
             return created;
         };
         this.ready = ready;
-        this.node = node;
+        this.grid = grid;
         this.table = new OutboxTable(dataSource);
-        this.admission = new Admission(node, dataSource, withLoader);
-        this.creations = new PendingCreations(node);
-        this.handover = new Handover(node, table, admission, creations);
-        this.relay = new Relay(node, table, handover);
+        this.admission = new Admission(grid, dataSource, withLoader);
+        this.creations = new PendingCreations(grid);
+        this.handover = new Handover(grid, table, admission, creations);
+        this.relay = new Relay(grid, table, handover);
         this.thread = withLoader.newThread(this::run);
     }
 
@@ -95,7 +95,7 @@ final class RelayThread {
             throw new ConfigurationException(String.valueOf(e.getMessage()));
         }
         thread.start();
-        Outboxes.add(node, source);
+        Outboxes.add(grid, source);
         Relays.add(this);
     }
 
@@ -108,7 +108,7 @@ final class RelayThread {
     }
 
     boolean serves(UUID cluster) {
-        return node.clusterId().filter(cluster::equals).isPresent();
+        return grid.clusterId().filter(cluster::equals).isPresent();
     }
 
     void wakeUp() {
@@ -194,8 +194,8 @@ final class RelayThread {
 
     /** A call would block, and the totals would become stale. */
     private void requireQuorum() {
-        if (!node.canServe()) {
-            throw new NoQuorumException(node.reason());
+        if (!grid.canServe()) {
+            throw new NoQuorumException(grid.reason());
         } else if (!isReady()) {
             throw new NoQuorumException("the application has not created its queues and subscriptions yet");
         }
@@ -230,7 +230,7 @@ final class RelayThread {
             LOG.warn(
                     "the outbox table has rows that another cluster has not sent for a minute. If this cluster has replaced"
                             + " that one, run: UPDATE ngrid_outbox SET cluster_id = '{}' WHERE cluster_id = '{}'",
-                    node.clusterId().orElseThrow(),
+                    grid.clusterId().orElseThrow(),
                     Printable.value(cluster));
         }
     }
@@ -281,7 +281,7 @@ final class RelayThread {
     /** Without this pass, the rows of the last requests could wait until the application starts again. */
     private void finish() {
         try {
-            if (loggedType == null && node.canServe() && isReady() && table.hasRows()) {
+            if (loggedType == null && grid.canServe() && isReady() && table.hasRows()) {
                 var _ = relay.sendOrdinary();
                 handover.deleteSent();
             }

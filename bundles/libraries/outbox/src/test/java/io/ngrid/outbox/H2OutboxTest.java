@@ -8,11 +8,13 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Grid;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.runtime.Outboxes;
@@ -209,6 +211,21 @@ class H2OutboxTest extends OutboxContract {
         awaitRows(0);
 
         assertThat(content(jobs)).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void relaysThroughAGridThatIsNoNode() throws Exception {
+        Grid shared = Interception.asGrid(node);
+        SharedTopic<String> topic = shared.topic("news", Codecs.string());
+        DistributedQueue<String> mail = topic.subscribe("mail", HeaderFilter.ALL);
+        Outbox outbox = start(shared, database.pool);
+
+        offerAll(outbox, jobs, List.of("a", "b"));
+        database.commit(connection -> outbox.publish(connection, topic, "c"));
+
+        awaitRows(0);
+        assertThat(content(jobs)).containsExactly("a", "b");
+        assertThat(content(mail)).containsExactly("c");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ngrid.outbox;
 
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridNode;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 interface Interception {
     @Nullable
     Object around(String method, Callable<@Nullable Object> call) throws Exception;
+
+    /** Hides what only a node has. */
+    static Grid asGrid(NGridNode node) {
+        return proxy(Grid.class, node, (_, call) -> call.call());
+    }
 
     /** Intercepts the atomic operations. */
     static NGridNode of(NGridNode node, Interception steps) {

@@ -13,6 +13,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.Grid;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
@@ -90,7 +91,7 @@ abstract class OutboxContract {
         return start(node, database.pool);
     }
 
-    Outbox start(NGridNode target, DataSource source) {
+    Outbox start(Grid target, DataSource source) {
         started.add(Outbox.start(target, source));
         return started.get(started.size() - 1);
     }

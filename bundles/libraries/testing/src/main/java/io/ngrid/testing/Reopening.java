@@ -106,6 +106,9 @@ final class Reopening implements InvocationHandler {
                 default -> target().toString();
             };
         }
+        if (method.isBridge() && proxy instanceof NGridNode) { // a method of Grid, whose return type the node narrows
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+        }
         if (method.getDeclaringClass() == NodeAdmin.class && method.getName().equals("attach")) {
             return true; // a restart closes the current node, but must not close its management
         }

@@ -11,12 +11,15 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Grid;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.SharedMap;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.testlog.LogCapture;
 import java.io.IOException;
@@ -47,6 +50,21 @@ class TestNodeTest {
     @AfterEach
     void close() {
         grid.close();
+    }
+
+    @Test
+    void handlesOfTheSharedTypesSurviveARestart() {
+        Grid shared = grid.node();
+        SharedTopic<String> topic = shared.topic("news", Codecs.string());
+        DistributedQueue<String> mail = topic.subscribe("mail", HeaderFilter.ALL);
+        SharedMap<String, String> map = shared.map("prices", Codecs.string(), Codecs.string());
+        topic.publish("before");
+
+        grid.restart();
+
+        shared.atomically(topic.publishing("after", OfferOptions.NONE), map.putting("k", "v"));
+        assertThat(mail).containsExactly("before", "after");
+        assertThat(map).isEqualTo(Map.of("k", "v"));
     }
 
     @Test

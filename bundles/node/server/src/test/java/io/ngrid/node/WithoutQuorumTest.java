@@ -62,6 +62,9 @@ class WithoutQuorumTest {
             "QueueElement",
             "QueueListener");
 
+    /** The first three are called through the node's subtypes. */
+    private static final Set<String> OF_CLIENTS = Set.of("Grid", "SharedMap", "SharedTopic", "NGridClient");
+
     /** Each line has an interface and the names of its methods. A method that ends with "Async" needs no entry. */
     private enum Kind {
         RETURNS("Returns immediately", """
@@ -154,6 +157,7 @@ class WithoutQuorumTest {
                 if (type.isInterface()
                         && !type.isAnnotation()
                         && Modifier.isPublic(type.getModifiers())
+                        && !OF_CLIENTS.contains(type.getSimpleName())
                         && !WITHOUT_CALLS.contains(type.getSimpleName())) {
                     Arrays.stream(type.getMethods())
                             .filter(method -> !Modifier.isStatic(method.getModifiers()))

@@ -1,5 +1,6 @@
 package io.ngrid.node.management;
 
+import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.runtime.Outboxes;
 import io.ngrid.runtime.Passwords;
@@ -19,7 +20,8 @@ final class StalledOutboxes {
 
     /** An outbox can have any handle or wrapper of its node, so the node is recognized by its names. */
     static Stream<NodeCondition> of(NodeStatus status) {
-        return Outboxes.statusesOf(node -> node.id().equals(status.node())
+        return Outboxes.statusesOf(grid -> grid instanceof NGridNode node
+                        && node.id().equals(status.node())
                         && node.cluster().equals(status.cluster())
                         && node.clusterId().map(UUID::toString).orElse("").equals(status.clusterId()))
                 .stream()

@@ -1,6 +1,7 @@
 package io.ngrid.node.osgi;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
@@ -356,7 +357,9 @@ public final class NodeRunner {
         QuorumCheck check = new QuorumCheck(source, config.replicationQuorum(), LOG::warn);
         node.addListener(check);
         check.changed(node);
-        String[] types = {NGridNode.class.getName(), NodeView.class.getName(), NodeAdmin.class.getName()};
+        String[] types = {
+            NGridNode.class.getName(), Grid.class.getName(), NodeView.class.getName(), NodeAdmin.class.getName()
+        };
         NodeServiceFactory factory = new NodeServiceFactory((ListenerHost) node);
         StoppedBundles listener = new StoppedBundles((ListenerHost) node);
         bundle.addBundleListener(listener);

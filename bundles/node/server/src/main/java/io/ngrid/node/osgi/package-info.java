@@ -2,7 +2,7 @@
 @Capability(
         namespace = "osgi.service",
         attribute = {
-            "objectClass:List<String>=\"io.ngrid.api.NGridNode\"",
+            "objectClass:List<String>=\"io.ngrid.api.NGridNode,io.ngrid.api.Grid\"",
             "effective:=active",
             "uses:=\"io.ngrid.api\""
         })

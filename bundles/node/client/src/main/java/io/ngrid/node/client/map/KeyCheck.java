@@ -3,7 +3,7 @@ package io.ngrid.node.client.map;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 
-/** Keeps the keys of calls from missing their entries in one map; see {@link KeyChecks}. Thread-safe. */
+/** Keeps the keys of calls from missing their entries in one map; see {@link KeyChecks} and {@link RemoteKeyCheck}. Thread-safe. */
 public interface KeyCheck {
     /** Accepts every key. */
     KeyCheck NONE = new KeyCheck() {
@@ -25,7 +25,7 @@ public interface KeyCheck {
     boolean needsCurrentReplica();
 
     /**
-     * Checks a key before it is used. Runs the application's codec, but never contacts the cluster.
+     * Checks a key before it is used. Runs the application's codec, but never waits for the cluster.
      *
      * @param keys the result of {@link Codec#forKeys}
      * @param level the feature level at which the key was encoded

@@ -2,7 +2,6 @@ package io.ngrid.node.client.map;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
-import io.ngrid.api.Printable;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
@@ -13,7 +12,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -42,11 +40,6 @@ public final class KeyChecks {
     private static final int FIRST_STEP_FACTOR = 40;
 
     private static final int BYTES_PER_STEP = 256 << 10;
-    private static final String KRYO = "kryo";
-    private static final String JSON = "json";
-
-    /** Other codecs need not encode a decoded key as before. */
-    private static final Set<String> CHECKED = Set.of(KRYO, JSON);
 
     /** @param created identifies the map, whose name can be used again */
     private record Problem(long created, ByteKey key, String cause) {
@@ -69,7 +62,7 @@ public final class KeyChecks {
 
     /** Returns the check that a handle runs whenever it encodes the key of a call. */
     public KeyCheck of(String map, Codec<?> codec) {
-        return CHECKED.contains(codec.name()) ? progressOf(map, codec) : KeyCheck.NONE;
+        return KeyRules.applyTo(codec) ? progressOf(map, codec) : KeyCheck.NONE;
     }
 
     private synchronized Progress progressOf(String map, Codec<?> codec) {
@@ -101,26 +94,6 @@ public final class KeyChecks {
         return map != null && map.size() > 0;
     }
 
-    /** Returns why a key that equals a stored one has other bytes, or null. The text omits the key, which can be personal data. */
-    private static <K> @Nullable String cause(Codec<K> keys, byte[] stored, int level) {
-        try {
-            K key = keys.decode(stored.clone());
-            byte[] encoded = keys.encode(key, level);
-            return Arrays.equals(stored, encoded)
-                            || (hasSpellings(keys, encoded) && new KeySpellings(encoded).include(new ByteKey(stored)))
-                    ? null
-                    : "class " + Printable.value(key.getClass().getName())
-                            + " no longer encodes a stored key to the same bytes, as happens when a field is removed,"
-                            + " renamed or moved, or when a superclass is renamed";
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return null; // another application may have written a class that this codec lacks
-        }
-    }
-
-    private static boolean hasSpellings(Codec<?> keys, byte[] encoded) {
-        return keys.name().equals(JSON) && KeySpellings.exist(encoded);
-    }
-
     private static <K> boolean isSameKey(Codec<K> keys, ByteKey stored, byte[] encoded, int level) {
         try {
             return Arrays.equals(encoded, keys.encode(keys.decode(stored.bytes().clone()), level));
@@ -132,7 +105,7 @@ public final class KeyChecks {
     /** The checks of one codec in one map. It must not reference the codec, whose bundle may be stopped. */
     private final class Progress implements KeyCheck {
         private final String map;
-        private final KeyClasses classes = new KeyClasses();
+        private final KeyRules rules;
         private final ReentrantLock lock = new ReentrantLock();
         private volatile boolean used;
 
@@ -147,6 +120,7 @@ public final class KeyChecks {
 
         Progress(String map) {
             this.map = map;
+            this.rules = new KeyRules(map);
         }
 
         @Override
@@ -156,24 +130,18 @@ public final class KeyChecks {
 
         @Override
         public <K> void require(Codec<K> keys, K key, byte[] encoded, int level) {
-            // The json codec refuses such a class itself.
-            String ignored = keys.name().equals(KRYO) ? classes.cause(keys, key, encoded, level) : null;
-            if (ignored != null) {
-                throw refusal(ignored);
-            }
+            rules.requireStableClass(keys, key, encoded, level);
             continueIfDue(keys);
             used = true;
             Problem found = problem;
             if (found != null) {
-                throw refusal(found.cause()
-                        + ". Use the class that wrote the keys. To keep the change, iterate over the map with that class,"
-                        + " and copy the entries into a new map");
+                throw rules.mismatchRefusal(found.cause());
             }
         }
 
         @Override
         public byte[] stored(Codec<?> keys, byte[] encoded, int level, Runnable awaitReplica) {
-            if (!hasSpellings(keys, encoded)) {
+            if (!KeyRules.hasSpellings(keys, encoded)) {
                 return encoded;
             }
             awaitReplica.run();
@@ -185,11 +153,6 @@ public final class KeyChecks {
                     .findIn(state, stored -> isSameKey(keys, stored, encoded, level))
                     .bytes()
                     .clone();
-        }
-
-        private CodecException refusal(String causeAndRemedy) {
-            return new CodecException(
-                    "map " + map + " refuses a key that could miss its entry, because " + causeAndRemedy);
         }
 
         private void continueIfDue(Codec<?> keys) {
@@ -223,7 +186,7 @@ public final class KeyChecks {
                 ByteKey key = entries.next().getKey();
                 last = key;
                 bytes += key.length();
-                String cause = cause(keys, key.bytes(), state.keyLevel());
+                String cause = KeyRules.mismatch(keys, key.bytes(), state.keyLevel());
                 if (cause != null) {
                     Problem found = new Problem(state.created(), key, cause);
                     last = null;

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The leader sends a small map, and any other is read from this node's immutable state. If that state is not current, the leader's first
  * page may be the whole map. Several pages would not be a snapshot, because a version does not distinguish a new key from an updated one, so the
- * iterator then waits longer for its node. Only if that still lags does it page through the leader's current entries.
+ * iterator then waits longer for its node. Only if that still lags does it page through the leader's current entries. A client
+ * always does that.
  */
 final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
     private static final int PAGE = 1_000;
@@ -59,8 +60,8 @@ final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
         }
     }
 
-    /** Pages through the leader's current entries after a key. */
-    MapPageIterator(String map, ClusterCalls calls, byte[] after) {
+    /** Pages through the leader's current entries after a key, or from the first one for null. */
+    MapPageIterator(String map, ClusterCalls calls, byte @Nullable [] after) {
         this.map = map;
         this.calls = calls;
         this.page = calls.read(Answer.Page.class, new Query.MapPage(map, after, PAGE));

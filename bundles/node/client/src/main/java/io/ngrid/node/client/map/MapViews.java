@@ -26,9 +26,9 @@ final class MapViews {
     private MapViews() {}
 
     private abstract static class SetView<K, V, T> extends AbstractSet<T> {
-        final ClusterMap<K, V> map;
+        final MapHandle<K, V> map;
 
-        SetView(ClusterMap<K, V> map) {
+        SetView(MapHandle<K, V> map) {
             this.map = map;
         }
 
@@ -95,7 +95,7 @@ final class MapViews {
 
     static final class Keys<K, V> extends SetView<K, V, K> {
 
-        Keys(ClusterMap<K, V> map) {
+        Keys(MapHandle<K, V> map) {
             super(map);
         }
 
@@ -132,9 +132,9 @@ final class MapViews {
     }
 
     static final class Values<K, V> extends AbstractCollection<V> {
-        private final ClusterMap<K, V> map;
+        private final MapHandle<K, V> map;
 
-        Values(ClusterMap<K, V> map) {
+        Values(MapHandle<K, V> map) {
             this.map = map;
         }
 
@@ -204,7 +204,7 @@ final class MapViews {
 
     static final class Entries<K, V> extends SetView<K, V, Map.Entry<K, V>> {
 
-        Entries(ClusterMap<K, V> map) {
+        Entries(MapHandle<K, V> map) {
             super(map);
         }
 

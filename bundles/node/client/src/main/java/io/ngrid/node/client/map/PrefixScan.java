@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The stored entries whose keys start with a prefix, in key order. They come from this node's state, unless it lags. */
+/** The stored entries whose keys start with a prefix, in key order. They come from this node's state, unless it lags or there is none. */
 final class PrefixScan extends Spliterators.AbstractSpliterator<StoredEntry> {
     private final byte[] prefix;
     private final Supplier<@Nullable StoredEntry> following;
@@ -45,6 +45,12 @@ final class PrefixScan extends Spliterators.AbstractSpliterator<StoredEntry> {
                         ? ofPages(prefix, exact, new MapPageIterator(map, calls, prefix))
                         : ofSnapshot(prefix, snapshot),
                 false);
+    }
+
+    /** Pages through the leader's current entries. */
+    static Stream<StoredEntry> stream(String map, byte[] prefix, ClusterCalls calls) {
+        Answer.Value exact = calls.read(Answer.Value.class, new Query.Get(map, prefix));
+        return StreamSupport.stream(ofPages(prefix, exact, new MapPageIterator(map, calls, prefix)), false);
     }
 
     private static PrefixScan ofPages(byte[] prefix, Answer.Value exact, MapPageIterator pages) {

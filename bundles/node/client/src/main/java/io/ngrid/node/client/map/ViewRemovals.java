@@ -6,7 +6,6 @@ import io.ngrid.node.client.map.MapPageIterator.StoredEntry;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
-import io.ngrid.node.state.map.MapState;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -18,16 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the entries for a {@link BulkRemoval} through a view. Each operation returns whether it has removed any. */
 final class ViewRemovals<K, V> {
-    private final ClusterMap<K, V> map;
+    private final MapHandle<K, V> map;
     private final GridClient client;
     private final ClusterCalls calls;
-    private final MapWatch watch;
 
-    ViewRemovals(ClusterMap<K, V> map, GridClient client, ClusterCalls calls, MapWatch watch) {
+    ViewRemovals(MapHandle<K, V> map, GridClient client, ClusterCalls calls) {
         this.map = map;
         this.client = client;
         this.calls = calls;
-        this.watch = watch;
     }
 
     boolean keysIf(Predicate<? super K> filter) {
@@ -52,8 +49,7 @@ final class ViewRemovals<K, V> {
         Function<Object, byte[]> encoder = map.payloads().keyEncoder();
         return run(keys.iterator(), (bulk, key) -> {
             byte[] encoded = encoder.apply(key);
-            MapState replica = watch.latest().map(map.name());
-            long bytes = replica == null ? 0 : replica.memory(encoded);
+            long bytes = map.knownBytes(encoded);
             addKey(bulk, encoded, bytes > 0 ? bytes : encoded.length + BulkRemoval.UNKNOWN_BYTES);
         });
     }
