@@ -3,7 +3,7 @@ package io.ngrid.api;
 import java.time.Duration;
 
 /**
- * One part of an atomic operation; see {@link NGridNode#atomically}. Parts are created by queues, maps and deliveries.
+ * One part of an atomic operation; see {@link Grid#atomically}. Parts are created by queues, maps and deliveries.
  *
  * <p>A part holds encoded bytes rather than objects, so it can be used later, more than once, and on any node of the
  * cluster.

@@ -1,7 +1,7 @@
 package io.ngrid.api;
 
 /**
- * The result of an {@linkplain NGridNode#atomically atomic operation}. Any status other than {@link Status#DONE} means
+ * The result of an {@linkplain Grid#atomically atomic operation}. Any status other than {@link Status#DONE} means
  * that none of its parts was applied.
  *
  * @param status whether the operation was applied and, if not, why

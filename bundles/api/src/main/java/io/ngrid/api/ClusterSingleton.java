@@ -7,7 +7,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * with the singleton's name, and runs while it holds that lock.
  *
  * <p>In OSGi, register a service of this type with the property {@code ngrid.singleton}. Otherwise, use
- * {@link NGridNode#singleton}. Calls of {@link #start} and {@link #stop} alternate on one dedicated thread, whose
+ * {@link Grid#singleton}. Calls of {@link #start} and {@link #stop} alternate on one dedicated thread, whose
  * context class loader is that of the instance.
  *
  * <p>An instance that has stopped waits for another turn. It lets the other waiting instances go first if, in its latest
@@ -32,7 +32,7 @@ public interface ClusterSingleton {
      * unless the lock is lost or the node closes.
      *
      * <p>The thread is interrupted after the grace period, which is the service property {@code ngrid.shutdown.grace}
-     * or an argument of {@link NGridNode#singleton}. Do not return normally while the work is still running. If this
+     * or an argument of {@link Grid#singleton}. Do not return normally while the work is still running. If this
      * method throws an {@link OutOfMemoryError}, it is called again once the heap has room, up to three times in all.
      *
      * @throws Exception if the work may still be running; the lock is then not released, and another instance starts

@@ -170,7 +170,7 @@ public interface Delivery<E> {
      * }</pre>
      *
      * @param others the other parts, in the order in which to apply them; the limits and exceptions of
-     *     {@link NGridNode#atomically} apply
+     *     {@link Grid#atomically} apply
      * @return the result; if the operation was not applied, the result identifies the responsible part of
      *     {@code others} and the delivery remains valid
      * @throws StaleDeliveryException if the delivery is no longer valid; no part was applied
@@ -204,7 +204,7 @@ public interface Delivery<E> {
     }
 
     /**
-     * Returns a part for {@link NGridNode#atomically} that acknowledges this delivery.
+     * Returns a part for {@link Grid#atomically} that acknowledges this delivery.
      *
      * @return the part, which has no effect until it is submitted
      */

@@ -364,7 +364,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     boolean offerDelayed(E element, Duration delay);
 
     /**
-     * Returns a part for {@link NGridNode#atomically} that appends an element to this queue.
+     * Returns a part for {@link Grid#atomically} that appends an element to this queue.
      *
      * @param element the element to append
      * @return the part, which has no effect until it is submitted
@@ -375,7 +375,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Returns a part for {@link NGridNode#atomically} that appends a delayed element to this queue.
+     * Returns a part for {@link Grid#atomically} that appends a delayed element to this queue.
      *
      * @param element the element to append
      * @param delay the time before the element becomes available, or zero for no delay

@@ -11,6 +11,12 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface DistributedTopic<E> extends SharedTopic<E> {
+    /** Equals {@link SharedTopic#MAX_FAN_OUT_BYTES}. */
+    int MAX_FAN_OUT_BYTES = SharedTopic.MAX_FAN_OUT_BYTES;
+
+    /** Equals {@link SharedTopic#MAX_SUBSCRIPTIONS}. */
+    int MAX_SUBSCRIPTIONS = SharedTopic.MAX_SUBSCRIPTIONS;
+
     /**
      * Creates a subscription that exists until it is closed or its process ends. It never causes a publication to be
      * refused: at its limit, it drops its oldest elements and {@linkplain TemporaryQueue#onMissed notifies its owner}.

@@ -24,16 +24,20 @@ public interface Grid {
      * Returns the random ID that the cluster has received at its formation. A forced recovery or an offline restore assigns a new one. This
      * method does not block, and needs no quorum.
      *
-     * @return empty until a node has joined its cluster, or a client has reached one
+     * @return empty until a client has reached a cluster, or until a node has joined one and read its files
      */
-    Optional<UUID> clusterId();
+    default Optional<UUID> clusterId() {
+        return Optional.empty();
+    }
 
     /**
      * Returns whether a leader is known and enough voters are reachable to commit a write. Does not block.
      *
      * @return {@code true} if, as far as this process knows, calls can currently be served
      */
-    boolean canServe();
+    default boolean canServe() {
+        return reason().isEmpty();
+    }
 
     /**
      * Returns a one-sentence, human-readable explanation of why calls cannot be served. Does not block.

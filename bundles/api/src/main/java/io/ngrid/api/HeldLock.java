@@ -34,7 +34,7 @@ public interface HeldLock extends AutoCloseable {
     boolean isHeld();
 
     /**
-     * Returns a condition for {@link NGridNode#atomically}. The operation is applied only if the cluster still grants
+     * Returns a condition for {@link Grid#atomically}. The operation is applied only if the cluster still grants
      * the lock to this holder, and otherwise ends with {@link AtomicResult.Status#LOCK_LOST}.
      *
      * @return the condition

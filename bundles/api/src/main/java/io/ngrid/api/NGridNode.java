@@ -2,7 +2,6 @@ package io.ngrid.api;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -15,6 +14,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface NGridNode extends Grid, AutoCloseable {
+    /** Equals {@link Grid#MAX_PARTS}. */
+    int MAX_PARTS = Grid.MAX_PARTS;
+
     /**
      * Returns the ID of this node.
      *
@@ -28,18 +30,6 @@ public interface NGridNode extends Grid, AutoCloseable {
      * @return the cluster name
      */
     String cluster();
-
-    /**
-     * Returns the random ID that the cluster has received at its formation. A forced recovery or an offline restore assigns a new one. This
-     * method does not block, and needs no quorum.
-     *
-     * @return empty until this node has joined a cluster, and while it reads its files
-     * @since 1.12
-     */
-    @Override
-    default Optional<UUID> clusterId() {
-        return Optional.empty();
-    }
 
     /**
      * Returns the current state of this node.

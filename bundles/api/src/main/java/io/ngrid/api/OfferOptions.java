@@ -197,7 +197,7 @@ public final class OfferOptions {
     }
 
     /**
-     * Lets an {@linkplain NGridNode#atomically atomic operation} leave this offer out if it is a duplicate, also of an
+     * Lets an {@linkplain Grid#atomically atomic operation} leave this offer out if it is a duplicate, also of an
      * earlier part, and apply the other parts. Without this option, a duplicate fails the whole operation. It has no
      * effect on other offers, and is not stored.
      *

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.admin.NodeAdmin;
@@ -76,7 +77,10 @@ class NodeRunnerTest {
                     }
                     assertThat((String[]) args[0])
                             .containsExactly(
-                                    NGridNode.class.getName(), NodeView.class.getName(), NodeAdmin.class.getName());
+                                    NGridNode.class.getName(),
+                                    Grid.class.getName(),
+                                    NodeView.class.getName(),
+                                    NodeAdmin.class.getName());
                     NGridNode node = ((NodeServiceFactory) args[1]).node().withLocksOf("test [1]");
                     assertThat(node).isInstanceOf(NodeAdmin.class);
                     properties = (Dictionary<?, ?>) args[2];
