@@ -1,6 +1,7 @@
 package io.ngrid.runtime;
 
 import io.ngrid.api.Grid;
+import io.ngrid.api.QueueSettings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +62,21 @@ public final class Outboxes {
         public boolean stalled() {
             return stalledMillis >= STALLED_MILLIS;
         }
+    }
+
+    /**
+     * Implemented by a client, which knows only the queues and topics that it asks for.
+     *
+     * @since 1.13
+     */
+    public interface Destinations {
+        /**
+         * Reads the settings of the queues that receive the rows of a destination. It blocks like a read.
+         *
+         * @param destination a queue, or the qualified name of a topic
+         * @return those of the queue, or of the topic's subscriptions
+         */
+        List<QueueSettings> receiversOf(String destination);
     }
 
     /** A running outbox. */

@@ -72,7 +72,7 @@ final class ClientSimulation {
         for (int i = 0; i < nodes; i++) {
             cluster.add(new SimulatedNode.Machine(), 50_000, Plan.pick(random, 1, 5) * 1_000_000);
         }
-        cluster.network().limitPorts(Plan.pick(random, 20, 50) * Bandwidth.MEGABIT);
+        cluster.network().limitPorts(Plan.pick(random, 10, 20) * Bandwidth.MEGABIT);
     }
 
     static boolean isClientSeed(long seed) {
@@ -155,8 +155,8 @@ final class ClientSimulation {
         faults += hostile.size();
         CompletableFuture<?> largeCalls = CompletableFuture.completedFuture(null);
         SimulatedClient honest = newClient();
-        for (int step = 0; step < 40; step++) {
-            if (step == 10) {
+        for (int step = 0; step < 24; step++) {
+            if (step == 8) {
                 Action put = new MapAction.PutAll(HostileClient.MAP, List.of(new byte[] {4}), List.of(new byte[cluster.limits.payloadBytes() / 2]));
                 largeCalls = honest.calls.write(put, 2 * TIMEOUT).thenCompose(_ -> honest.calls.read(new Query.Browse(HostileClient.QUEUE, 0, 1), 2 * TIMEOUT));
             }

@@ -9,6 +9,7 @@ import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.spi.gateway.ClientRights;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -45,7 +46,7 @@ final class SimulatedClient implements Dialer, RemoteEngine.Host, VirtualSocket.
             StackTraceElement[] stack = e.getStackTrace();
             cluster.monitor().fail("[K3]", "a client of " + user + " fails: " + e + (stack.length > 0 ? " at " + stack[0] : ""));
         });
-        FlowLimits flow = FlowLimits.of(cluster.template(cluster.node(1)).build(), cluster.limits, true);
+        FlowLimits flow = FlowLimits.ofClient(Duration.ofSeconds(10), cluster.limits);
         engine = new RemoteEngine(user, this, cluster.limits, flow, random.split(), this);
         loop = lanes.start("loop", engine::tick, _ -> {});
         completions = lanes.start("completion", _ -> Long.MAX_VALUE, _ -> {});

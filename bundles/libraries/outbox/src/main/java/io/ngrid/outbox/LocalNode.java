@@ -3,8 +3,10 @@ package io.ngrid.outbox;
 import io.ngrid.api.Grid;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.Names;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.runtime.Outboxes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,12 +38,14 @@ final class LocalNode {
         }
     }
 
-    /** A client knows none. */
-    static Stream<QueueSettings> subscriptions(Grid grid, String topic) {
-        return grid instanceof NGridNode node
-                ? node.queues().stream()
-                        .filter(queue -> topic.equals(queue.deliveries().topic()))
-                : Stream.empty();
+    /** The settings of a queue, or of the subscriptions of a topic. */
+    static Stream<QueueSettings> receiversOf(Grid grid, String destination) {
+        if (grid instanceof Outboxes.Destinations client) {
+            return client.receiversOf(destination).stream();
+        }
+        return Names.isTopic(destination) && grid instanceof NGridNode node
+                ? node.queues().stream().filter(queue -> Names.unqualified(destination).equals(queue.deliveries().topic()))
+                : grid.queueSettings(destination).stream();
     }
 
     static String describe(Grid grid) {

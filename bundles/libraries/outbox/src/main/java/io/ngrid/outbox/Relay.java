@@ -1,7 +1,6 @@
 package io.ngrid.outbox;
 
 import io.ngrid.api.Grid;
-import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -184,11 +182,7 @@ final class Relay {
 
     /** Such a row would block its destination for good. A wrong guess only delays the row and its ordering key. */
     private boolean mayNeverFit(Row row) {
-        String name = row.destination();
-        Stream<QueueSettings> queues = Names.isTopic(name)
-                ? LocalNode.subscriptions(grid, Names.unqualified(name))
-                : grid.queueSettings(name).stream();
-        return queues.map(QueueSettings::deliveries)
+        return LocalNode.receiversOf(grid, row.destination()).map(QueueSettings::deliveries)
                 .anyMatch(queue -> queue.capacityBytes() != null
                         && queue.capacityBytes() < (long) row.content().length + ELEMENT_OVERHEAD_BYTES);
     }

@@ -124,7 +124,8 @@ final class NodeParts implements ScheduledBackups.Host {
         management.ownConditions.add(status -> client.declarations().conditions());
         client.declarations().start(management.auditTrail::audit, this::connectedNodes, timeoutNanos);
         engine.watch().onLocksChanged(state -> locks.changed(state.locks()));
-        engine.onCallback(client::enterCallbackThread);
+        engine.onClientAudit(management.auditTrail::audit);
+ engine.onCallback(client::enterCallbackThread);
     }
 
     /** Starts the engine and waits until its storage and port are open. */

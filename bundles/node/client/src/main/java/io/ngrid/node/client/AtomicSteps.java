@@ -228,8 +228,10 @@ public final class AtomicSteps {
             throw new IllegalArgumentException(
                     "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);
         }
-        return split(parts);
-    }
+        SplitParts split = split(parts);
+ split.names.forEach(client.selectors()::opened);
+ return split;
+ }
 
     private SplitParts split(List<? extends AtomicPart> parts) {
         SplitParts split = new SplitParts(parts);

@@ -12,6 +12,7 @@ import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.spi.FeatureLevel;
@@ -19,6 +20,7 @@ import io.ngrid.spi.view.HeldElement;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Administrative operations that explicitly create, change, delete and inspect queues, topics and maps. */
@@ -120,12 +122,13 @@ public final class CatalogClient {
         }
     }
 
-    /** The subscriptions of a topic, by its qualified name. */
-    public List<QueueSettings> subscriptionsOf(String topic) {
-        if (client.remote() != null) { // the view of a topic follows the changes of other processes, but late
-            var _ = recorded(false, topic);
-        }
-        return client.catalog().subscriptionsOf(topic).stream().map(QueueProfile::settings).toList();
+    /** The current settings of a queue, or of the subscriptions of a topic, by its qualified name. */
+    public List<QueueSettings> receiversOf(String destination) {
+        var _ = recorded(false, destination);
+        CatalogView catalog = client.catalog();
+        return (Names.isTopic(destination) ? catalog.subscriptionsOf(destination).stream() : Stream.ofNullable(catalog.queue(destination)))
+                .map(QueueProfile::settings)
+                .toList();
     }
 
     /** Blocks before a publication if this node has just started, or may not have applied a selector that it has stored. */

@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.api.ElementState;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ public sealed interface Query {
                     BrowseAfter _,
                     Paused _,
                     QueueInfo _,
-                    StackTrace _, Remembers _ -> false;
+                    StackTrace _, Remembers _, Sequences _ -> false;
             case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _ -> true;
         };
     }
@@ -114,6 +115,22 @@ public sealed interface Query {
 
     /** Whether a queue or topic remembers a deduplication key, as an {@link Answer.Count} of 1 or 0. Requires feature level 16. */
     record Remembers(String queue, UUID key) implements OnQueue {}
+
+    /**
+     * The sequences of up to {@link #PAGE} ready elements in delivery order, without their bodies. The answer is an {@link Answer.Value} whose
+     * version is the queue's creation index. Requires feature level 16.
+     */
+    record Sequences(String queue, long offset) implements OnQueue {
+        public static final int PAGE = 4_096;
+
+        public static Answer answer(long created, List<Long> sequences) {
+            return new Answer.Value(ByteWriter.encode(out -> out.longs(sequences)), created);
+        }
+
+        public static List<Long> in(Answer.Value answer) {
+            return new ByteReader(Objects.requireNonNull(answer.value())).longs();
+        }
+    }
 
     /** The value of a key, as an {@link Answer.Value}. */
     record Get(String map, byte[] key) implements OnMap {

@@ -23,6 +23,7 @@ public final class QueryCodec {
     private static final int SMALL_MAP = 17;
     private static final int HEAD = 18;
     private static final int REMEMBERS = 19;
+    private static final int SEQUENCES = 20;
 
     private QueryCodec() {}
 
@@ -101,6 +102,11 @@ public final class QueryCodec {
                 out.string(remembers.queue());
                 out.uuid(remembers.key());
             }
+            case Query.Sequences sequences -> {
+                out.u8(SEQUENCES);
+                out.string(sequences.queue());
+                out.varint(sequences.offset());
+            }
             case Query.Head head -> {
                 out.u8(HEAD);
                 out.string(head.queue());
@@ -156,6 +162,7 @@ public final class QueryCodec {
             case LETTERS -> new Query.DeadLetters(in.string(), in.varint(), in.integer());
             case STACK_TRACE -> new Query.StackTrace(in.string(), in.varint());
             case HEAD -> new Query.Head(in.string());
+            case SEQUENCES -> new Query.Sequences(in.string(), in.varint());
             case REMEMBERS -> new Query.Remembers(in.string(), in.uuid());
             case PAUSED -> new Query.Paused(in.string());
             case DRAINABLE -> new Query.Drainable(in.string());

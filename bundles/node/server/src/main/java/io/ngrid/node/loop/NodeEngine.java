@@ -30,6 +30,7 @@ import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.Figure;
 import io.ngrid.spi.view.Integrity;
 import io.ngrid.spi.view.NodeStatus;
@@ -483,6 +484,11 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     public long certificateExpiryMillis() {
         Transport transport = node.transport();
         return transport == null ? 0 : transport.certificateExpiryMillis();
+    }
+
+    /** Sets the receiver of the administrative calls of clients. It runs on the callback lane. */
+    public void onClientAudit(Audit.Sink sink) {
+        node.relays.audit = (actor, action, target, succeeded, result) -> callback.execute(() -> sink.audit(actor, action, target, succeeded, result));
     }
 
     /** Sets the receiver of management messages. It runs on the event loop and must not block. */

@@ -15,6 +15,8 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Relayed;
 import io.ngrid.spi.transport.LocalIdentity;
+import io.ngrid.spi.view.Actor;
+import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,6 +39,10 @@ final class RelayTraffic implements Relay.Host {
     private final Map<Member, Unsent> toRelays = new LinkedHashMap<>();
     private Deque<Runnable> local = new ArrayDeque<>();
     final Relay relay;
+
+    /** Must not block. */
+    volatile Audit.Sink audit = (_, _, _, _, _) -> {};
+
     private @Nullable NodeId leader;
     private long proxyLink;
     private long link;
@@ -169,5 +175,10 @@ final class RelayTraffic implements Relay.Host {
     @Override
     public long now() {
         return node.now();
+    }
+
+    @Override
+    public void audit(Actor actor, String action, String target, boolean succeeded, String result) {
+        audit.audit(actor, action, target, succeeded, result);
     }
 }

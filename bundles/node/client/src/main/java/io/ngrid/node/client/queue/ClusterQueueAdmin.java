@@ -69,7 +69,7 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
 
     @Override
     public QueueScan<E> scan() {
-        return new ClusterScan<>(queue, client, calls, this::elements);
+        return client.remote() == null ? new ClusterScan<>(queue, client, calls, this::elements) : new RemoteScan<>(queue, client, calls, this::elements);
     }
 
     static LabelledScan scan(ClusterQueueAdmin<byte[]> admin, ElementLabels labels, IntPredicate wanted) {

@@ -61,10 +61,14 @@ class ClusterScan<E> implements QueueScan<E> {
 
     @Override
     public CompletableFuture<List<QueueElement<E>>> nextAsync(int max, Duration wait) {
+        return new Call(checkMax(max), Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, MAX_WAIT_NANOS)).start();
+    }
+
+    static int checkMax(int max) {
         if (max < 1 || max > QueueAdmin.MAX_PAGE) {
             throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + QueueAdmin.MAX_PAGE);
         }
-        return new Call(max, Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, MAX_WAIT_NANOS)).start();
+        return max;
     }
 
     @Override

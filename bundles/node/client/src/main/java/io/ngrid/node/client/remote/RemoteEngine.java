@@ -274,7 +274,7 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
         }
 
         @Override
-        public CatalogView catalog() {
+        public CatalogView knownObjects() {
             return followed.catalog();
         }
 

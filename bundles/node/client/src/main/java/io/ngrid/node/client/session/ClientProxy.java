@@ -75,7 +75,7 @@ public final class ClientProxy {
         }
 
         /** See {@link GridClient#catalog}. */
-        default CatalogView catalog() {
+        default CatalogView knownObjects() {
             return Objects.requireNonNullElse(replica(), GridState.EMPTY);
         }
 
@@ -649,7 +649,7 @@ public final class ClientProxy {
     private void startWaiting(PendingWrite write) {
         write.phase = PendingWrite.Phase.WAITING;
         write.waitsApart = write.action instanceof QueueAction.Poll poll
-                && ExpectedElements.limitsInFlight(out.catalog(), poll.queue());
+                && ExpectedElements.limitsInFlight(out.knownObjects(), poll.queue());
         waiting.add(write);
         completer.reschedule(write, write.waitEnd());
         if (ackFollowers.followsUnsentAck(write)) {

@@ -174,6 +174,7 @@ final class Permissions {
         switch (action) {
             case CatalogAction.CreateQueue create -> creates(create.settings());
             case CatalogAction.DefineQueue define when !define.exists() && define.settings().deliveries().topic() != null -> creates(define.settings());
+            case CatalogAction.CreateMap create when create.settings().name().equals(Outboxes.MAP) -> onMap(Use.WRITE, Outboxes.MAP);
             case CatalogAction.CreateMap create -> {
                 // The patterns of create were written for queues and topics, so they alone reach no map.
                 onMap(Use.READ, create.settings().name());
@@ -216,7 +217,7 @@ final class Permissions {
                     Query.DeadLetters _,
                     Query.Listing _,
                     Query.Delayed _,
-                    Query.Chosen _,
+                    Query.Chosen _, Query.Sequences _,
                     Query.StackTrace _ -> onQueue(Use.CONSUME, ((Query.OnQueue) query).queue());
         }
     }

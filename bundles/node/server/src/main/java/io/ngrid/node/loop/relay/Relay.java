@@ -15,6 +15,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.RelayConnection;
 import io.ngrid.spi.gateway.RelaySocket;
+import io.ngrid.spi.view.Audit;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,8 +42,8 @@ public final class Relay {
     /** What a frame counts towards the work of a turn, besides its size and its operations. */
     private static final int FRAME_COST = 256;
 
-    /** The node around the relay. */
-    public interface Host {
+    /** The node around the relay. No method may block. */
+    public interface Host extends Audit.Sink {
         /** Sends a message to the current leader, in order. It may be lost only if {@link Relay#update} then reports another link. */
         void send(RelayMessage.ToLeader message);
 
@@ -102,7 +103,7 @@ public final class Relay {
     // ---- connections
 
     RelayedClient accept(String user, ClientRights rights, RelaySocket socket, Consumer<ClientFrame.Hello> onHello) {
-        RelayedClient client = new RelayedClient(++lastNumber, user, rights, socket, onHello, limits, host.now());
+        RelayedClient client = new RelayedClient(++lastNumber, user, rights, socket, onHello, limits, host, host.now());
         clients.add(client);
         ready.add(client);
         if (refusal != null) {
@@ -135,6 +136,7 @@ public final class Relay {
         window.remove(client);
         largeFrames.release(client, ready::add);
         views.remove(client);
+ client.audited.abandon();
         ready.remove(client);
         unflushed.remove(client);
         client.enqueue(FrameCodec.encode(new ClientFrame.Closing(reason, isFinal)), 0, host.now());
@@ -299,7 +301,8 @@ public final class Relay {
         }
         switch (message) {
             case RelayMessage.Responses(long _, byte[] body) -> {
-                client.enqueue(FrameCodec.encode(new ClientFrame.Results(body)), body.length, host.now());
+                client.audited.answered(body);
+ client.enqueue(FrameCodec.encode(new ClientFrame.Results(body)), body.length, host.now());
                 unflushed.add(client);
             }
             case RelayMessage.Progress progress -> {

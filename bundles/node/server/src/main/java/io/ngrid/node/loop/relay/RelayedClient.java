@@ -6,6 +6,7 @@ import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.RelaySocket;
+import io.ngrid.spi.view.Audit;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ final class RelayedClient {
     final RelaySocket socket;
     final FrameAssembler frames;
     final RequestScreen screen;
+    final AuditedCalls audited;
     final Consumer<ClientFrame.Hello> onHello;
     Permissions permissions;
 
@@ -63,13 +65,14 @@ final class RelayedClient {
         void accept(RelayedClient client, long bytes, long route, long responses);
     }
 
-    RelayedClient(long id, String user, ClientRights rights, RelaySocket socket, Consumer<ClientFrame.Hello> onHello, ClientLimits limits, long now) {
+    RelayedClient(long id, String user, ClientRights rights, RelaySocket socket, Consumer<ClientFrame.Hello> onHello, ClientLimits limits, Audit.Sink audit, long now) {
         this.id = id;
         this.user = user;
         this.socket = socket;
         this.onHello = onHello;
         frames = new FrameAssembler(limits.frameBytes());
-        screen = new RequestScreen(limits, now);
+        audited = new AuditedCalls(user, audit);
+ screen = new RequestScreen(limits, audited, now);
         permissions = new Permissions(user, rights);
         sentNanos = now;
     }

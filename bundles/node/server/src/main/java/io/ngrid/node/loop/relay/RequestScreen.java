@@ -49,11 +49,13 @@ final class RequestScreen {
     private record WaitList(String name, boolean room) {}
 
     private final ClientLimits limits;
+    private final AuditedCalls audited;
     private final Set<WaitList> waitLists = new HashSet<>();
     private long secondNanos;
     private int openings;
 
-    RequestScreen(ClientLimits limits, long now) {
+    RequestScreen(ClientLimits limits, AuditedCalls audited, long now) {
+ this.audited = audited;
         this.limits = limits;
         secondNanos = now;
     }
@@ -77,7 +79,8 @@ final class RequestScreen {
         long copies = 0;
         boolean unchanged = forwarded.size() == received.size();
         for (int i = 0; i < forwarded.size(); i++) {
-            operations += forwarded.get(i).operations();
+            audited.forwarded(forwarded.get(i));
+ operations += forwarded.get(i).operations();
             copies += state.hasSubscriptions() ? copies(forwarded.get(i), state) : 0;
             unchanged = unchanged && forwarded.get(i).equals(received.get(i));
         }
