@@ -32,4 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
     /** Whether the test closes its node. It then does not run on the shared leader, and the node is restarted afterwards. */
     boolean closesNode() default false;
+
+    /** Whether its handles change the settings of an object that exists. It then does not run on a client, whose handles never do. */
+    boolean changesSettings() default false;
 }

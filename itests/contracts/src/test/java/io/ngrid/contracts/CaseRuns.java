@@ -22,6 +22,9 @@ final class CaseRuns implements TestTemplateInvocationContextProvider {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         List<TestTemplateInvocationContext> runs = new ArrayList<>();
         for (Handle handle : Handle.values()) {
+            if (handle == Handle.CLIENT && !ClientSubject.canRun(context.getRequiredTestMethod())) {
+                continue;
+            }
             if (handle == Handle.TEST_NODE || !closesNode(context)) {
                 runs.add(new Run(handle, true));
             }

@@ -17,6 +17,7 @@ import java.time.Duration;
 /** A node of a real cluster, and the services that outlive its restarts. */
 final class Container implements AutoCloseable {
     private final InjectedServices services = new InjectedServices();
+    private final ClientSubject client = new ClientSubject(this);
     private final TestCluster cluster;
     private final int number;
 
@@ -45,12 +46,14 @@ final class Container implements AutoCloseable {
             case PLAIN -> new Plain();
             case BUNDLE -> new OfBundle();
             case SERVICE -> new Injected();
+ case CLIENT -> client;
             case TEST_NODE -> throw new IllegalArgumentException("a test node is not part of a cluster");
         };
     }
 
     @Override
     public void close() {
+ client.close();
         stop();
         services.close();
     }

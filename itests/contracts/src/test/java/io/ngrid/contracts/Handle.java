@@ -10,6 +10,9 @@ enum Handle {
     BUNDLE,
     /** Queues, topics and maps that are injected as services, together with their bundle's node. */
     SERVICE,
+    /** A client, whose relay is the node. See {@link ClientSubject}. */
+    CLIENT,
+
     /** The node of {@link TestNode}. */
     TEST_NODE
 }

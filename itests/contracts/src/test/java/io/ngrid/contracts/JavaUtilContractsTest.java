@@ -92,7 +92,7 @@ class JavaUtilContractsTest {
     @TestFactory
     @Tag("hosts")
     Stream<DynamicNode> mapOnTheOtherHandles(Nodes nodes) {
-        return mapOn(nodes, Handle.BUNDLE, Handle.TEST_NODE);
+        return mapOn(nodes, Handle.BUNDLE, Handle.CLIENT, Handle.TEST_NODE);
     }
 
     private static Stream<DynamicNode> mapOn(Nodes nodes, Handle... handles) {

@@ -56,7 +56,7 @@ class TopicTest extends Contract {
         assertAllThrow(NullPointerException.class, () -> topic.publish(null), () -> topic.publishAsync(null));
     }
 
-    @Case(topic = "subscribe(String,HeaderFilter) publishing(Object,OfferOptions)")
+    @Case(topic = "subscribe(String,HeaderFilter) publishing(Object,OfferOptions)", changesSettings = true)
     void subscribingKeepsTheOtherSettingsOfAnExistingQueue() {
         node.createQueue(QueueSettings.of(name + ".billing", "string").withCapacity(1));
         DistributedQueue<String> billing = topic.subscribe("billing", EU);
@@ -81,7 +81,7 @@ class TopicTest extends Contract {
         assertThat(audit).containsExactly("a", "b");
     }
 
-    @Case(topic = "subscribe(String,HeaderFilter)")
+    @Case(topic = "subscribe(String,HeaderFilter)", changesSettings = true)
     void subscriptionCannotTakeOverAnotherTopicsQueueOrCodec() {
         node.topic(name + ".eu", Codecs.string()).subscribe("billing", HeaderFilter.ALL);
         assertThatThrownBy(() -> topic.subscribe("eu.billing", HeaderFilter.ALL))

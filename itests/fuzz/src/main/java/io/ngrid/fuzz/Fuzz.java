@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates invalid inputs until the time limit or the first failure. Each input has its own seed.
  *
- * <p>It mutates valid frames, handshakes, requests and files, and puts terminal control sequences into text. A run
+ * <p>It mutates valid frames, handshakes, the requests of nodes and clients, and files, and puts terminal control sequences into text. A run
  * fails if a parser throws an undocumented exception or allocates far more than its input, a healthy call fails, a
  * connection stays open for two minutes, memory grows by 64 MiB, Netty reports a leak, or the log contains an internal
  * error or an injected line.
@@ -53,7 +53,7 @@ public final class Fuzz implements AutoCloseable {
             pair.awaitCalls();
             HandshakeTarget handshakes = new HandshakeTarget(pair, fakePeer);
             RequestTarget requests = new RequestTarget(pair, fakePeer);
-            targets.addAll(List.of(handshakes, handshakes, handshakes, requests, requests));
+            targets.addAll(List.of(handshakes, handshakes, handshakes, requests, requests, new RelayTarget(pair), new RelayTarget(pair)));
         }
         texts = new TextTarget(pairs.get(0).clientNode(), directory.resolve("texts"));
         targets.addAll(List.of(parsers, parsers, directories, texts));

@@ -18,6 +18,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
@@ -111,7 +112,10 @@ class FramesTest {
     void everyMessageHasALayout() {
         List<Class<?>> known = new ArrayList<>();
         new Messages(1).oneOfEach().forEach(message -> known.add(message.getClass()));
-        assertThat(known).containsExactlyInAnyOrder(Message.class.getPermittedSubclasses());
+        assertThat(known).containsExactlyInAnyOrderElementsOf(
+                Stream.of(Message.class.getPermittedSubclasses())
+                        .flatMap(type -> type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.of(type))
+                        .toList());
     }
 
     @Property(tries = 100)

@@ -25,6 +25,7 @@ import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.ManagementMessage;
 import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.Relayed;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.message.ReplicationRequest;
 import io.ngrid.spi.message.SnapshotAck;
@@ -82,7 +83,7 @@ final class Messages {
                 new BodyResponse(
                         number(), number(), number(), number(), List.of(new BodyResponse.Body(number(), bytes()))),
                 new ClientRequest(bytes()),
-                new ClientResponse(bytes()),
+                new ClientResponse(bytes()), new Relayed(bytes()),
                 new ManagementMessage(bytes()),
                 new LearnerNotice(
                         new Member(node(), new StorageId(uuid())),

@@ -21,7 +21,6 @@ import io.ngrid.node.command.Slice;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.runtime.CodecUnavailableException;
 import io.ngrid.runtime.FailureReason;
@@ -367,10 +366,7 @@ final class QueueReceiver<E> {
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */
     boolean isStrictlyOrdered() {
-        QueueProfile view = client.remote() == null ? null : client.catalog().queue(queue);
-        if (view != null) {
-            return view.isStrict();
-        }
+        
         Result.Received received = lastReceived;
         GridState state = client.state();
         Query info = new Query.QueueInfo(queue);

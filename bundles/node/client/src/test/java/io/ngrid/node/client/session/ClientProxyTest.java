@@ -10,6 +10,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.api.SessionExpiredException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.GridClient;
@@ -428,6 +429,7 @@ class ClientProxyTest {
                                 case OVERLOADED -> OverloadedException.class;
                                 case CLOSED -> NodeClosedException.class;
                                 case STORAGE_FULL -> StorageFullException.class;
+ case DENIED -> PermissionDeniedException.class;
                             });
         }
     }

@@ -64,10 +64,13 @@ final class ResultSizes {
 
     /** What a step of a client counts in addition, because any number of clients may leave small results and expired leases behind [K4]. */
     static long ofClient(GridState state, Command.Step step) {
-        Action action = step instanceof Command.Single single ? single.action() : null;
-        long leased = action instanceof DeliveryAction.Receive receive
-                ? Math.clamp(receive.max(), 0, state.readyCount(receive.queue()))
-                : action instanceof DeliveryAction.ReceiveChosen chosen ? chosen.sequences().size() : 0;
+        long leased = step instanceof Command.Single(DeliveryAction.Leasing receive)
+                ? switch (receive) {
+                    case DeliveryAction.Receive plain -> Math.clamp(plain.max(), 0, state.readyCount(plain.queue()));
+                    case DeliveryAction.ReceiveChosen chosen -> chosen.sequences().size();
+                    case DeliveryAction.ReceiveFollowing following -> Math.clamp(following.max(), 0, DeliveryAction.MAX_STEPS);
+                }
+                : 0;
         return Request.OVERHEAD_BYTES + ITEM_BYTES * leased;
     }
 

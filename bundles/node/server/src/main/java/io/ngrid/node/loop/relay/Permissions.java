@@ -106,7 +106,8 @@ final class Permissions {
             }
             case DeliveryAction.Redrive redrive -> onQueue(Use.MANAGE, redrive.queue());
             case DeliveryAction.RedrivePage redrive -> onQueue(Use.MANAGE, redrive.queue());
-            case DeliveryAction.ReceiveFollowing _, DeliveryAction.SendDeadLetter _ -> throw onlyOnNodes(action);
+            case DeliveryAction.ReceiveFollowing following -> onQueue(Use.CONSUME, following.queue());
+ case DeliveryAction.SendDeadLetter _ -> throw onlyOnNodes(action);
         }
     }
 
