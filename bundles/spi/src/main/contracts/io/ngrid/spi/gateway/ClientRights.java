@@ -1,5 +1,7 @@
 package io.ngrid.spi.gateway;
 
+import org.jspecify.annotations.Nullable;
+
 /** What the user of a client may do [K5]. Immutable. */
 @FunctionalInterface
 public interface ClientRights {
@@ -35,4 +37,16 @@ public interface ClientRights {
      * @return whether a pattern covers the name
      */
     boolean allows(Use use, String name);
+
+    /**
+     * Checks the rules that depend on the node's current queues, such as that a subscription also needs the permission for its topic. Unlike that
+     * of {@link #allows}, the result must not be remembered. It runs on the node's event loop, and must not block.
+     *
+     * @param use a permission that {@link #allows} has granted
+     * @param queue the name of a queue, or the qualified name of a topic
+     * @return a sentence with the reason to deny the use, or null
+     */
+    default @Nullable String obstacle(Use use, String queue) {
+        return null;
+    }
 }

@@ -248,6 +248,10 @@ final class Permissions {
     private void onQueue(Use use, String name) throws Denied {
         String plain = Names.unqualified(name);
         require(use, Names.isTopic(name) ? "topic" : "queue", name, Names.isTemporary(name) || plain.startsWith(RESERVED_QUEUES));
+        String obstacle = rights.obstacle(use, name);
+        if (obstacle != null) {
+            throw new Denied("the client cannot use " + Printable.value(name) + ". " + obstacle);
+        }
     }
 
     /** A write returns the previous value, so it includes reading. */
