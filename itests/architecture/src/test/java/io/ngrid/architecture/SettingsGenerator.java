@@ -41,7 +41,7 @@ record SettingsGenerator(GeneratedFiles files) {
                 "messaging/amqp",
                 "amqp",
                 "pid",
-                "The AMQP server of this container. Add the keys role.ROLE.send, role.ROLE.consume and role.ROLE.create for your own roles.",
+                "The AMQP server of this container. For your own roles, add keys like those of the role admin, such as role.ROLE.send.",
                 amqp.stream().flatMap(section -> section.keys().stream()).toList());
         metatype(
                 "messaging/amqp",

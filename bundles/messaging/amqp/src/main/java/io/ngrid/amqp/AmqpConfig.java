@@ -143,7 +143,7 @@ public final class AmqpConfig {
     }
 
     /**
-     * Returns the addresses for which a role has a permission.
+     * Returns the addresses or names for which a role has a permission.
      *
      * @param role the role; its case is ignored, but the permissions of {@code admin} and {@code manager} go only to these spellings
      * @return patterns in which {@code *} stands for any text
@@ -186,10 +186,10 @@ public final class AmqpConfig {
         }
 
         /**
-         * Sets the addresses for which a role has a permission, in place of the previous ones.
+         * Sets the addresses or names for which a role has a permission, in place of the previous ones.
          *
          * @param role the role, in any case
-         * @param patterns addresses in which {@code *} stands for any text
+         * @param patterns addresses or names in which {@code *} stands for any text
          */
         public Builder role(String role, Permission permission, String... patterns) {
             grants.put(role, permission, List.of(patterns));

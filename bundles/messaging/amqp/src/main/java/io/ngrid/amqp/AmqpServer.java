@@ -5,7 +5,7 @@ import io.ngrid.api.NGridNode;
 import java.util.Set;
 
 /**
- * A running AMQP 1.0 server. All methods can be called on any thread.
+ * A running AMQP 1.0 server, whose ports also serve the library {@code ngrid-client}. All methods can be called on any thread.
  *
  * @since 1.5
  */

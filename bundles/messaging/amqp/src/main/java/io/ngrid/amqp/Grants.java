@@ -9,13 +9,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The patterns of each role and permission. */
 final class Grants {
     private static final Map<String, Set<Permission>> BUILT_IN =
             Map.of("admin", Set.of(Permission.values()), "manager", Set.of(Permission.SEND, Permission.CONSUME));
 
-    private static final Pattern KEY = Pattern.compile("role\\.(.+)\\.(send|consume|create)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern KEY = Pattern.compile(
+            Stream.of(Permission.values()).map(Permission::name).collect(Collectors.joining("|", "role\\.(.+)\\.(", ")")),
+            Pattern.CASE_INSENSITIVE);
 
     private record Grant(String role, Permission permission) {}
 
@@ -47,8 +51,11 @@ final class Grants {
 
     /** Returns a copy, after it has checked the patterns. */
     Grants validated() {
-        granted.forEach((grant, patterns) -> AmqpConfig.checkPatterns(
-                lowerCase("role." + grant.role() + "." + grant.permission().name()), patterns));
+        granted.forEach((grant, patterns) -> {
+            if (grant.permission() != Permission.LOCK) { // the name of a lock can be any text
+                AmqpConfig.checkPatterns(lowerCase("role." + grant.role() + "." + grant.permission().name()), patterns);
+            }
+        });
         Grants copy = new Grants();
         copy.granted.putAll(granted);
         return copy;

@@ -1,4 +1,4 @@
-/** Checks passwords for the console and the AMQP server. */
+/** Checks passwords for the console and the AMQP server, and declares the login of {@code ngrid-client}. */
 @Export
 @Version("0.1.0")
 @NullMarked

@@ -88,17 +88,12 @@ final class Resolver {
         }
     }
 
-    /** A subscription holds the messages of its topic, and a dead-letter queue those of its queue, whatever their own names are. */
     private void authorizeContent(GatewayNode node, QueueSettings queue, Permission permission) {
-        Optional<QueueSettings> origin = node.origin(queue.name());
-        origin.ifPresent(source -> authorize(permission, Addresses.toAddress(source.name())));
-        String topic = origin.orElse(queue).deliveries().topic();
-        if (topic != null && Names.isTemporary(queue.name())) {
+        if (queue.deliveries().topic() != null && Names.isTemporary(queue.name())) {
             throw new Refusal(
                     AmqpError.UNAUTHORIZED_ACCESS,
                     queue.name() + " is a subscription, which has no address: use its topic instead.");
-        } else if (topic != null) {
-            authorize(permission, Addresses.toAddress(topic));
         }
+        Addresses.sourcesOf(node, queue).forEach(source -> authorize(permission, source));
     }
 }

@@ -2,13 +2,16 @@ package io.ngrid.amqp.message;
 
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.Digests;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.Wildcards;
 import io.ngrid.spi.settings.Escapes;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,19 @@ public final class Addresses {
     public static boolean covers(List<String> patterns, String address) {
         return patterns.stream()
                 .anyMatch(pattern -> Wildcards.matches(pattern, address) || matchesListedName(pattern, address));
+    }
+
+    /**
+     * Returns the other addresses for which the use of a queue needs the permission. A subscription holds the messages of its topic, and a
+     * dead-letter queue those of its queue, whatever their own names are.
+     */
+    public static List<String> sourcesOf(GatewayNode node, QueueSettings queue) {
+        Optional<QueueSettings> origin = node.origin(queue.name());
+        return Stream.concat(
+                        origin.map(QueueSettings::name).stream(),
+                        Stream.ofNullable(origin.orElse(queue).deliveries().topic()))
+                .map(Addresses::toAddress)
+                .toList();
     }
 
     /** A wildcard alone must not match an escape, or {@code orders_*} would grant {@code orders/eu}. */

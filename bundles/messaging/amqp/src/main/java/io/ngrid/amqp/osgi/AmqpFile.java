@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -85,8 +86,10 @@ record AmqpFile(
         return grants
                 ? Optional.empty()
                 : Optional.of("No client can log in, because etc/" + NAME + " grants no permission. Add a line for each"
-                        + " permission of a role. For the role admin, these are: role.admin.send = *; role.admin.consume = *;"
-                        + " role.admin.create = *");
+                        + " permission of a role. For the role admin, these are: "
+                        + Stream.of(Permission.values())
+                                .map(permission -> ROLE + "admin." + Value.word(permission) + " = *")
+                                .collect(Collectors.joining("; ")));
     }
 
     static boolean hasPermission(AmqpConfig config, String role) {

@@ -3,15 +3,21 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletionStage;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.engine.Sender;
+import org.jspecify.annotations.Nullable;
 
 /** What serves the links of a server's connections. */
 interface Backend {
     void bind(NGridNode node);
 
     void unbind(NGridNode node);
+
+    /** The current node, or null. Does not block. */
+    @Nullable
+    GatewayNode node();
 
     /** Whether there is a node, and it can commit. Does not block. */
     boolean canServe();

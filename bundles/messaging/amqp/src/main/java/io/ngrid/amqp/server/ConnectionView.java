@@ -3,45 +3,37 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientConnection;
 import io.ngrid.api.ClientLink;
-import io.ngrid.api.Printable;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
-import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
-import org.jspecify.annotations.Nullable;
 import shaded.io.ngrid.amqp.netty.channel.EventLoop;
 
 /** What operators see of a connection. Its loop publishes the state, so that readers never wait for it. */
 final class ConnectionView implements ClientConnection {
     private static final Duration REFRESH = Duration.ofMillis(200);
 
-    private final ServerConnection connection;
+    private final AdmittedConnection connection;
     private final EventLoop loop;
     private final String remoteAddress;
     private final Supplier<List<ClientLink>> source;
     private final long started = System.nanoTime();
     private volatile boolean shown;
-    private volatile String product = "";
+    private volatile Supplier<String> product = () -> "";
     private volatile int openTransactions;
     private volatile List<ClientLink> links = List.of();
     private boolean refreshScheduled;
 
     ConnectionView(
-            ServerConnection connection, EventLoop loop, String remoteAddress, Supplier<List<ClientLink>> source) {
+            AdmittedConnection connection, EventLoop loop, String remoteAddress, Supplier<List<ClientLink>> source) {
         this.connection = connection;
         this.loop = loop;
         this.remoteAddress = remoteAddress;
         this.source = source;
     }
 
-    void show(@Nullable Map<Symbol, Object> properties) {
-        if (properties != null) {
-            Object name = properties.get(Symbol.valueOf("product"));
-            Object version = properties.get(Symbol.valueOf("version"));
-            product = name == null ? "" : Printable.value(version == null ? name : name + " " + version);
-        }
+    void show(Supplier<String> clientProduct) {
+        product = clientProduct;
         shown = true;
     }
 
@@ -81,7 +73,7 @@ final class ConnectionView implements ClientConnection {
 
     @Override
     public String user() {
-        return connection.user();
+        return connection.login().user();
     }
 
     @Override
@@ -91,7 +83,7 @@ final class ConnectionView implements ClientConnection {
 
     @Override
     public String product() {
-        return product;
+        return product.get();
     }
 
     @Override

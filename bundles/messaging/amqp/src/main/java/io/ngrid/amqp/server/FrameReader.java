@@ -1,6 +1,7 @@
 package io.ngrid.amqp.server;
 
 import io.ngrid.amqp.link.Refusal;
+import io.ngrid.spi.login.ClientHandshake;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -55,6 +56,19 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
         frameType = type;
         maxFrameSize = maxSize;
         headerExpected = true;
+    }
+
+    /** Changes the frames that may follow the header, which the stage has just received. */
+    void expect(int type, int maxSize) {
+        frameType = type;
+        maxFrameSize = maxSize;
+    }
+
+    /** Returns the unhandled input of a paused reader, which the caller must release. */
+    ByteBuf takeInput() {
+        ByteBuf rest = input;
+        input = Unpooled.EMPTY_BUFFER;
+        return rest;
     }
 
     /** Stops after the current frame, and leaves further input in the socket. */
@@ -149,7 +163,9 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
         }
         byte[] frame = take((int) size);
         if (offset < size) {
-            ValueGuard.check(frame, offset);
+            if (type != ClientHandshake.FRAME_TYPE) { // its body is text
+                ValueGuard.check(frame, offset);
+            }
             stage().frame(frame, offset);
         }
         return true;

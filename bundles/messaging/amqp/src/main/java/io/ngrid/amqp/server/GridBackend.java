@@ -7,9 +7,11 @@ import io.ngrid.amqp.link.Client;
 import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.transaction.TransactionIds;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
 import java.util.concurrent.CompletionStage;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.engine.Sender;
+import org.jspecify.annotations.Nullable;
 
 /** Serves links from the queues and topics of a node. */
 final class GridBackend implements Backend {
@@ -25,6 +27,11 @@ final class GridBackend implements Backend {
     @Override
     public void unbind(NGridNode node) {
         grid.unbind(node);
+    }
+
+    @Override
+    public @Nullable GatewayNode node() {
+        return grid.node();
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.settings.AmqpSettings;
 import io.ngrid.api.Printable;
+import io.ngrid.spi.login.ClientHandshake;
+import io.ngrid.spi.login.ClientHandshake.Outcome;
+import io.ngrid.spi.login.ClientHandshake.Verdict;
 import io.ngrid.spi.login.ShippedLogin;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -36,8 +39,8 @@ import shaded.io.ngrid.amqp.netty.channel.EventLoop;
 import shaded.io.ngrid.amqp.netty.util.NetUtil;
 
 /**
- * Takes a socket through SASL PLAIN, until it counts against {@code connections.max}. The AMQP engine exists only after the login.
- * Used only on the channel's loop, unless stated.
+ * Takes a socket through SASL PLAIN or the {@link ClientHandshake}, until it counts against {@code connections.max}. The AMQP engine exists only
+ * after the login. Used only on the channel's loop, unless stated.
  */
 final class Handshake implements FrameReader.Stage {
     /** Leaves room for a token as the password. */
@@ -50,6 +53,14 @@ final class Handshake implements FrameReader.Stage {
     private static final byte TLS_HANDSHAKE = 0x16;
     private static final Symbol PLAIN = Symbol.valueOf("PLAIN");
 
+    /** As with SASL, a client does not learn whether its user or password exists. */
+    private static final Outcome REFUSED = new Outcome(
+            Verdict.REFUSED,
+            "it has refused the login: check the user, the password, and that one of the user's roles has a permission."
+                    + " The server's log has the reason");
+
+    private static final Outcome UNCHECKED = new Outcome(Verdict.UNAVAILABLE, "its realm cannot check the login now");
+
     private final ServerContext server;
     private final Realm realm;
     private final Channel channel;
@@ -59,6 +70,10 @@ final class Handshake implements FrameReader.Stage {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private @Nullable Future<?> timer;
     private @Nullable Future<?> check;
+
+    /** Whether the client is {@code ngrid-client}, which a relay will serve. */
+    private boolean relayed;
+
     private boolean challenged;
     private boolean refused;
     private boolean penalized;
@@ -120,7 +135,13 @@ final class Handshake implements FrameReader.Stage {
 
     @Override
     public void header(byte[] header) {
-        // A server answers every header with the one that it supports.
+        if (Arrays.equals(header, ClientHandshake.header())) {
+            relayed = true;
+            reader.expect(ClientHandshake.FRAME_TYPE, ClientHandshake.MAX_FRAME);
+            send(header);
+            return;
+        }
+        // A server answers every other header with the one that it supports.
         send(SASL_HEADER);
         if (Arrays.equals(header, SASL_HEADER)) {
             send(new SaslMechanisms().setSaslServerMechanisms(PLAIN));
@@ -136,6 +157,10 @@ final class Handshake implements FrameReader.Stage {
 
     @Override
     public void frame(byte[] frame, int offset) {
+        if (relayed) {
+            login(new String(frame, offset, frame.length - offset, StandardCharsets.UTF_8));
+            return;
+        }
         Decoder decoder = CodecFactory.getSaslDecoder();
         Object body = decoder.readObject(
                 ProtonBufferAllocator.defaultAllocator().copy(frame, offset, frame.length - offset),
@@ -149,19 +174,19 @@ final class Handshake implements FrameReader.Stage {
                 challenged = true;
                 send(new SaslChallenge().setChallenge(new Binary(new byte[0])));
             } else {
-                login(response);
+                login(response.toString(StandardCharsets.UTF_8));
             }
         } else if (challenged && body instanceof SaslResponse response) {
-            login(response.getResponse());
+            login(response.getResponse().toString(StandardCharsets.UTF_8));
         } else {
             refuse("it sends an unexpected frame instead of logging in");
         }
     }
 
     /** The response is the identity to act as, the user and the password, separated by NUL (RFC 4616). */
-    private void login(ProtonBuffer response) {
+    private void login(String response) {
         reader.pause();
-        String[] parts = response.toString(StandardCharsets.UTF_8).split("\0", -1);
+        String[] parts = response.split("\0", -1);
         if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
             deny("a client", SaslCode.AUTH, "the user name or password is missing", null);
         } else if (!parts[0].isEmpty() && !parts[0].equals(parts[1])) {
@@ -192,21 +217,46 @@ final class Handshake implements FrameReader.Stage {
             deny(user, SaslCode.SYS_TEMP, "the authenticator could not check it", failure);
         } else if (login.isEmpty()) {
             deny(user, SaslCode.AUTH, "the user is unknown or the password is wrong", null);
-        } else if (!server.access(login.get()).allowsAnything()) {
-            String reason = "none of the roles " + login.get().roles() + " has a permission; for one of them, add the"
+        } else if (!mayConnect(server.access(login.get()))) {
+            String reason = "none of the roles " + login.get().roles() + " has a permission that this client can use; for one of them, add the"
                     + " line role.ROLE.send = PATTERNS or role.ROLE.consume = PATTERNS";
             deny(user, SaslCode.AUTH, reason, null);
         } else if (!channel.isActive()) {
             end();
         } else {
-            answer(SaslCode.OK);
-            ServerConnection connection =
-                    new ServerConnection(server, channel, reader, address, login.get(), this::end);
-            reader.begin(connection, FrameReader.AMQP, server.config().get(AmqpSettings.FRAME_SIZE_MAX));
             var _ = channel.closeFuture().addListener(closed -> end());
-            connection.loggedIn();
-            reader.resume();
+            if (relayed) {
+                startRelay(login.get());
+            } else {
+                startAmqp(login.get());
+            }
         }
+    }
+
+    private boolean mayConnect(Access access) {
+        return relayed ? access.allowsAnything() : access.allowsAmqp();
+    }
+
+    private void startAmqp(Login login) {
+        answer(SaslCode.OK);
+        ServerConnection connection = new ServerConnection(server, channel, reader, address, login, this::end);
+        reader.begin(connection, FrameReader.AMQP, server.config().get(AmqpSettings.FRAME_SIZE_MAX));
+        connection.loggedIn();
+        reader.resume();
+    }
+
+    private void startRelay(Login login) {
+        try {
+            RelayedConnection.open(server, channel, reader, address, login);
+        } catch (Refusal notNow) {
+            String reason = String.valueOf(notNow.getMessage());
+            send(new Outcome(Verdict.UNAVAILABLE, reason).encode());
+            refuse(reason);
+            return;
+        }
+        // The relay's bytes come later, because they reach this loop as tasks.
+        send(new Outcome(Verdict.ACCEPTED, "").encode());
+        end();
     }
 
     private void deny(String user, SaslCode code, String reason, @Nullable Throwable cause) {
@@ -216,7 +266,11 @@ final class Handshake implements FrameReader.Stage {
         var _ = EventLoops.schedule(channel.eventLoop(), PENALTY, () -> {
             penalized = false;
             if (channel.isActive()) {
-                answer(code);
+                if (relayed) {
+                    send((code == SaslCode.SYS_TEMP ? UNCHECKED : REFUSED).encode());
+                } else {
+                    answer(code);
+                }
                 reader.closeSoon();
             } else {
                 end();
@@ -267,11 +321,15 @@ final class Handshake implements FrameReader.Stage {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
-            if (bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE) {
+            byte first = bytes.getByte(bytes.readerIndex());
+            if (first == TLS_HANDSHAKE) {
                 context.pipeline().remove(this);
                 context.fireChannelRead(bytes);
             } else {
                 bytes.release();
+                if (first == ClientHandshake.header()[0]) {
+                    var _ = context.writeAndFlush(Unpooled.wrappedBuffer(ClientHandshake.tlsRequired()));
+                }
                 cancel("it does not use TLS, and this port does; use amqps://");
             }
         }

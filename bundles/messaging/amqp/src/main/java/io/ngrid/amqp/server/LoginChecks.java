@@ -48,7 +48,7 @@ final class LoginChecks implements Runnable {
         refused = new HashSet<>();
         if (isRound || !suspects.isEmpty()) {
             server.connections().stream()
-                    .collect(Collectors.groupingBy(ServerConnection::login))
+                    .collect(Collectors.groupingBy(AdmittedConnection::login))
                     .forEach((login, connections) -> {
                         if (isRound || suspects.contains(login)) {
                             check(login, connections, suspects.contains(login));
@@ -57,7 +57,7 @@ final class LoginChecks implements Runnable {
         }
     }
 
-    private void check(Login login, List<ServerConnection> connections, boolean wasRefused) {
+    private void check(Login login, List<AdmittedConnection> connections, boolean wasRefused) {
         String password = login.password();
         if (password == null || server.isClosing()) {
             return;
@@ -79,7 +79,7 @@ final class LoginChecks implements Runnable {
             Refusal reason = new Refusal(
                     AmqpError.UNAUTHORIZED_ACCESS,
                     "User " + Printable.value(login.user()) + " was removed, or its password has changed");
-            connections.forEach(connection -> connection.loop().execute(() -> connection.abort(reason)));
+            connections.forEach(connection -> connection.expel(reason));
         } else {
             refused.add(login);
         }

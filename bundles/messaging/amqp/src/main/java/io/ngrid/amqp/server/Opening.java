@@ -3,8 +3,10 @@ package io.ngrid.amqp.server;
 import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.amqp.settings.AmqpSettings;
+import io.ngrid.api.Printable;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.qpid.protonj2.engine.Connection;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -53,6 +55,14 @@ final class Opening {
         if (idleTimeout != 0 && idleTimeout < IdleWatch.MIN_REMOTE_MILLIS) {
             throw invalid("The client's idle timeout must be 0, or at least " + IdleWatch.MIN_REMOTE_MILLIS + " ms");
         }
+    }
+
+    /** The client's library and its version, or an empty string. */
+    static String product(Connection connection) {
+        Map<Symbol, Object> properties = Objects.requireNonNullElse(connection.getRemoteProperties(), Map.of());
+        Object name = properties.get(PRODUCT);
+        Object version = properties.get(Symbol.valueOf("version"));
+        return name == null ? "" : Printable.value(version == null ? name : name + " " + version);
     }
 
     static boolean wantsSoleConnection(Connection connection) {

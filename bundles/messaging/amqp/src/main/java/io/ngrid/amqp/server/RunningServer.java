@@ -165,7 +165,7 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
     public List<ClientConnection> connections() {
         return context.connections().stream()
                 .filter(connection -> connection.view().isShown())
-                .<ClientConnection>map(ServerConnection::view)
+                .<ClientConnection>map(AdmittedConnection::view)
                 .sorted(Comparator.comparingLong(ClientConnection::id))
                 .toList();
     }
@@ -198,10 +198,10 @@ final class RunningServer implements AmqpServer, GatewayHealth, PolicyHolder.Mut
 
     /** If the cluster does not respond in time, the leases of what the clients have held expire instead. */
     private void dismissConnections() {
-        List<ServerConnection> open = context.connections();
+        List<AdmittedConnection> open = context.connections();
         open.forEach(connection -> connection.dismiss(ServerContext.shutdown()));
         CountDownLatch remaining = new CountDownLatch(open.size());
-        for (ServerConnection connection : open) {
+        for (AdmittedConnection connection : open) {
             var _ = connection.finished().thenRun(remaining::countDown);
         }
         Uninterruptibly.until(

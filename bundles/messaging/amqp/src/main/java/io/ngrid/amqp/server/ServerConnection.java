@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import shaded.io.ngrid.amqp.netty.channel.Channel;
 
-/** A connection from its login to its end. Its state is used only on its loop; see {@link Client} for exceptions. */
-final class ServerConnection implements Client, FrameReader.Stage {
+/** An AMQP connection from its login to its end. Its state is used only on its loop; see {@link Client} for exceptions. */
+final class ServerConnection implements Client, AdmittedConnection, FrameReader.Stage {
     static final byte[] AMQP_HEADER = {'A', 'M', 'Q', 'P', 0, 1, 0, 0};
 
     /** Applies to the handlers of the links, and again to the cleanups. */
@@ -126,7 +126,7 @@ final class ServerConnection implements Client, FrameReader.Stage {
             return;
         }
         handshakeDone.run();
-        view.show(null);
+        view.show(() -> "");
         Keepalive.start(channel, config().get(AmqpSettings.IDLE_TIMEOUT));
     }
 
@@ -177,7 +177,8 @@ final class ServerConnection implements Client, FrameReader.Stage {
         } else if (isOpen()) {
             connection.open();
             count(Counter.CONNECTIONS_ACCEPTED, 1);
-            view.show(connection.getRemoteProperties());
+            String product = Opening.product(connection);
+            view.show(() -> product);
             LOG.debug("Opened {}", this);
             idleWatch = new IdleWatch(this, reader, output, connection.getRemoteIdleTimeout());
             idleWatch.check();
@@ -283,6 +284,11 @@ final class ServerConnection implements Client, FrameReader.Stage {
         });
     }
 
+    @Override
+    public void expel(Refusal reason) {
+        loop.execute(() -> abort(reason));
+    }
+
     private void stop(End how) {
         if (end != null) {
             return;
@@ -357,36 +363,35 @@ final class ServerConnection implements Client, FrameReader.Stage {
         return Objects.requireNonNull(service);
     }
 
-    Login login() {
+    @Override
+    public Login login() {
         return login;
     }
 
-    /** Applies the roles that the user has now. Any thread. */
-    void changeLogin(Login changed) {
+    @Override
+    public void changeLogin(Login changed) {
         login = changed;
         recheck();
     }
 
-    /** Ends the links that have lost their permission, or the connection if it has none left. Any thread. */
-    void recheck() {
+    @Override
+    public void recheck() {
         loop.execute(() -> {
-            if (rights().allowsAnything()) {
+            if (rights().allowsAmqp()) {
                 onRightsChange.run();
             } else {
-                abort(new Refusal(
-                        AmqpError.UNAUTHORIZED_ACCESS,
-                        "User " + Printable.value(user())
-                                + " has no permission any more: set role.ROLE.send or role.ROLE.consume"));
+                abort(rights().noneLeft());
             }
         });
     }
 
-    ConnectionView view() {
+    @Override
+    public ConnectionView view() {
         return view;
     }
 
-    /** Completes when the handlers have cleaned up and the socket is closed. Any thread. */
-    CompletableFuture<Void> finished() {
+    @Override
+    public CompletableFuture<Void> finished() {
         return finished;
     }
 

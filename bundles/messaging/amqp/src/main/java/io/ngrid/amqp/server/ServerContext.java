@@ -36,7 +36,7 @@ final class ServerContext {
     private final Memory memory;
     private final LocalRealm localRealm;
     private final String containerId = "ngrid-" + UUID.randomUUID();
-    private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
+    private final Set<AdmittedConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile AmqpConfig rules;
     private volatile Policies policies;
     private volatile boolean closing;
@@ -96,7 +96,7 @@ final class ServerContext {
 
     synchronized void updateAccess(AmqpConfig changed) {
         rules = changed;
-        connections.forEach(ServerConnection::recheck);
+        connections.forEach(AdmittedConnection::recheck);
     }
 
     String containerId() {
@@ -116,7 +116,7 @@ final class ServerContext {
      *
      * @throws Refusal if it may not open
      */
-    synchronized void admit(ServerConnection connection) {
+    synchronized void admit(AdmittedConnection connection) {
         if (connections.contains(connection)) {
             return;
         }
@@ -142,13 +142,13 @@ final class ServerContext {
         connections.add(connection);
     }
 
-    synchronized void remove(ServerConnection connection) {
+    synchronized void remove(AdmittedConnection connection) {
         if (connections.remove(connection) && connection.login().credential() == null) {
             limited--;
         }
     }
 
-    List<ServerConnection> connections() {
+    List<AdmittedConnection> connections() {
         return List.copyOf(connections);
     }
 
@@ -159,7 +159,7 @@ final class ServerContext {
     /** Ends and refuses the connections that can use another node. */
     synchronized void beginOutage(String reason) {
         outage = reason;
-        for (ServerConnection connection : connections) {
+        for (AdmittedConnection connection : connections) {
             if (connection.login().credential() == null) {
                 connection.dismiss(new Refusal(ConnectionError.CONNECTION_FORCED, reason));
             }
@@ -180,7 +180,7 @@ final class ServerContext {
     }
 
     private synchronized void revoked(LocalLogin credential) {
-        for (ServerConnection connection : connections) {
+        for (AdmittedConnection connection : connections) {
             if (credential.equals(connection.login().credential())) {
                 connection.dismiss(revocation());
             }

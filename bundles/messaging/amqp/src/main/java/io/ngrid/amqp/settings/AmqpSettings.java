@@ -111,7 +111,15 @@ public final class AmqpSettings {
                     shippedPermission(
                             "role.admin.consume",
                             "The queues and topics that an admin may consume from, browse or subscribe to."),
-                    shippedPermission("role.admin.create", "The queues and topics that an admin may create."),
+                    shippedPermission("role.admin.create", "The queues, topics and maps that an admin may create."),
+                    shippedPermission(
+                            "role.admin.manage",
+                            "The queues that an admin may purge or pause through `ngrid-client`, or whose elements it may"
+                                    + " move, delete or cancel."),
+                    shippedPermission("role.admin.read", "The maps that an admin may read through `ngrid-client`."),
+                    shippedPermission(
+                            "role.admin.write", "The maps that an admin may change and read through `ngrid-client`."),
+                    shippedPermission("role.admin.lock", "The locks that an admin may hold through `ngrid-client`."),
                     shippedPermission("role.manager.send", "The queues and topics that a manager may send to."),
                     shippedPermission("role.manager.consume", "The queues and topics that a manager may consume from."),
                     AUTO_CREATE.described(

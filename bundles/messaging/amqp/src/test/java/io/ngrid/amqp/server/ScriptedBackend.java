@@ -6,6 +6,8 @@ import io.ngrid.amqp.link.LinkHandler;
 import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.gateway.GatewayNode;
+import org.jspecify.annotations.Nullable;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +48,11 @@ final class ScriptedBackend implements Backend {
     /** Counts how often a sender had to wait for its client. */
     final AtomicInteger stalls = new AtomicInteger();
 
+    /** The node whose relay serves {@code ngrid-client}. */
+    volatile @Nullable GatewayNode node;
+
+    volatile boolean canServe = true;
+
     @Override
     public void bind(NGridNode node) {}
 
@@ -53,8 +60,13 @@ final class ScriptedBackend implements Backend {
     public void unbind(NGridNode node) {}
 
     @Override
+    public @Nullable GatewayNode node() {
+        return node;
+    }
+
+    @Override
     public boolean canServe() {
-        return true;
+        return canServe;
     }
 
     @Override
