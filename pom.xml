@@ -303,6 +303,11 @@
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-client</artifactId>
+        <version>${project.parent.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
         <artifactId>ngrid-metrics</artifactId>
         <version>${project.parent.version}</version>
       </dependency>

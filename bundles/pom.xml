@@ -44,6 +44,7 @@
     <module>messaging/amqp</module>
     <module>messaging/jakarta-jms</module>
     <module>messaging/jms</module>
+    <module>libraries/client</module>
     <module>libraries/testing</module>
     <module>libraries/jmx</module>
     <module>libraries/camel</module>
@@ -301,6 +302,7 @@ Import-Package: ${ngrid-imports}, *
                 <include>io/ngrid/amqp/server/AmqpServers.java</include>
                 <include>io/ngrid/api/*.java</include>
                 <include>io/ngrid/camel/*.java</include>
+                <include>io/ngrid/client/*.java</include>
                 <include>io/ngrid/jms/client/*.java</include>
                 <include>io/ngrid/jmx/*.java</include>
                 <include>io/ngrid/json/*.java</include>

@@ -75,6 +75,10 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spring-boot-starter</artifactId>
       <version>${project.version}</version>
       <exclusions>

@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spring-boot-starter</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

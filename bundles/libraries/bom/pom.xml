@@ -66,6 +66,11 @@
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ngrid</groupId>
         <artifactId>ngrid-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

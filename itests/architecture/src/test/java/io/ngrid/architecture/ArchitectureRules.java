@@ -59,6 +59,7 @@ record ArchitectureRules(String base) {
             Map.entry("console", List.of("api", "spi")),
             Map.entry(
                     "testing", List.of("api", "runtime", "spi", "node", "election", "replication", "storage", "amqp")),
+            Map.entry("client", List.of("api", "spi", "node.remote", "node.client.remote")),
             Map.entry("jmx", List.of("api", "spi", "management", "metrics")),
             Map.entry(
                     "spring",
@@ -73,7 +74,7 @@ record ArchitectureRules(String base) {
 
     /** The packages whose public classes applications use, without their subpackages. */
     private static final Set<String> PUBLIC_PACKAGES =
-            Set.of("api", "amqp", "camel", "jmx", "management", "outbox", "spring", "testing", "tracing");
+            Set.of("api", "amqp", "camel", "client", "jmx", "management", "outbox", "spring", "testing", "tracing");
 
     /** The entry points for plain Java in other packages. The classes in their signatures count as used. */
     private static final Set<String> PUBLIC_CLASSES = Set.of(

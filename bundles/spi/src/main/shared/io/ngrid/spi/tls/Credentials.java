@@ -38,7 +38,7 @@ public final class Credentials {
         this.path = CertificatePath.of(own.chain(), trusted);
         this.trust = new PeerTrustManager(trusted, settings);
         this.context = SSLContext.getInstance("TLS");
-        context.init(new KeyManager[] {new SingleKeyManager(own)}, new TrustManager[] {trust}, null);
+        context.init(keyManagers(), new TrustManager[] {trust}, null);
     }
 
     /**
@@ -128,6 +128,10 @@ public final class Credentials {
         }
         engine.setSSLParameters(parameters);
         return engine;
+    }
+
+    KeyManager[] keyManagers() {
+        return new KeyManager[] {new SingleKeyManager(own)};
     }
 
     /** The port's own certificate. */

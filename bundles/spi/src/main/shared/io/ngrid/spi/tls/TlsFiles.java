@@ -43,6 +43,15 @@ public final class TlsFiles {
         return files;
     }
 
+    /** Reads only the trusted certificates, for an end that need not have a certificate. The result has no {@link #keyEntry}. */
+    static TlsFiles readTrusted(Path trusted, @Nullable Path passwordFile) throws IOException {
+        TlsFiles files =
+                new TlsFiles(new TlsSettings(trusted, null, trusted, passwordFile, List.of(), List.of(), false));
+        files.read("tls.trusted", trusted);
+        files.read("tls.password.file", passwordFile);
+        return files;
+    }
+
     private void read(String setting, @Nullable Path file) throws IOException {
         if (file != null) {
             contents.put(file, bytes(setting + " = " + file, file));

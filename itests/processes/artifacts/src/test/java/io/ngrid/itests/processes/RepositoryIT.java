@@ -36,7 +36,7 @@ class RepositoryIT {
         try (Stream<Path> artifacts = Files.list(GROUP)) {
             return artifacts
                     .map(artifact -> artifact.getFileName().toString())
-                    .filter(artifact -> !List.of("ngrid", "ngrid-bom", "ngrid-features", "ngrid-jmx", "ngrid-testing")
+                    .filter(artifact -> !List.of("ngrid", "ngrid-bom", "ngrid-client", "ngrid-features", "ngrid-jmx", "ngrid-testing")
                             .contains(artifact))
                     .filter(artifact -> !artifact.endsWith("jms-client") && !artifact.endsWith("-starter"))
                     .toList();
@@ -88,6 +88,7 @@ class RepositoryIT {
                 "ngrid-jmx",
                 "ngrid-amqp",
                 "ngrid-camel",
+                "ngrid-client",
                 "ngrid-outbox",
                 "ngrid-spring-boot-starter",
                 "ngrid-testing",
@@ -101,7 +102,7 @@ class RepositoryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ngrid-jms-client", "ngrid-jakarta-jms-client", "ngrid-jmx", "ngrid-spring-boot-starter"})
+    @ValueSource(strings = {"ngrid-client", "ngrid-jms-client", "ngrid-jakarta-jms-client", "ngrid-jmx", "ngrid-spring-boot-starter"})
     void aLibraryIsPublishedCompletely(String artifact) throws IOException {
         aBundleHasItsPomSourcesAndLicences(artifact);
         assertThat(sibling(jar("ngrid-bom"), ".pom")).content().contains(">" + artifact + "<");
@@ -144,7 +145,7 @@ class RepositoryIT {
         List<String> artifacts = new ArrayList<>(bundles());
         artifacts.remove("ngrid-kryo");
         artifacts.addAll(
-                List.of("ngrid", "ngrid-jmx", "ngrid-testing", "ngrid-jms-client", "ngrid-jakarta-jms-client"));
+                List.of("ngrid", "ngrid-client", "ngrid-jmx", "ngrid-testing", "ngrid-jms-client", "ngrid-jakarta-jms-client"));
         for (String artifact : artifacts) {
             try (JarFile file = new JarFile(jar(artifact).toFile())) {
                 assertThat(file.getManifest().getMainAttributes().getValue("Automatic-Module-Name"))
