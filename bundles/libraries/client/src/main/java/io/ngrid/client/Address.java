@@ -27,8 +27,9 @@ record Address(boolean tls, String host, int port) {
                 return new Address(tls, Objects.requireNonNullElse(parts.group("name"), parts.group("ipv6")), port);
             }
         }
-        throw new ConfigurationException("The address '" + Printable.value(text)
-                + "' is not allowed: write HOST:PORT for TLS, or amqp://HOST:PORT for plain text, with a port from 1 to 65535");
+        throw new ConfigurationException(
+                "The address '" + Printable.value(text)
+                        + "' is not allowed: write HOST:PORT for TLS, or amqp://HOST:PORT for plain text, with a port from 1 to 65535");
     }
 
     /** Returns the shortest form that {@link #parse} accepts with a port. */

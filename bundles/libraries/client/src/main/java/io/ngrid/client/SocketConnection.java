@@ -95,8 +95,9 @@ final class SocketConnection implements Dialer.Connection {
         Address address = endpoint.address();
         List<InetAddress> resolved = endpoint.resolve();
         if (!resolved.stream().allMatch(each -> config.permits(address, each))) {
-            throw new RefusedException("plain text would expose the password beyond loopback: remove amqp:// to use TLS,"
-                    + " or set insecure on a trusted network");
+            throw new RefusedException(
+                    "plain text would expose the password beyond loopback: remove amqp:// to use TLS,"
+                            + " or set insecure on a trusted network");
         }
         for (int remaining = resolved.size() - 1; ; remaining--) {
             Wire socket = newWire();

@@ -18,7 +18,9 @@ final class Grants {
             Map.of("admin", Set.of(Permission.values()), "manager", Set.of(Permission.SEND, Permission.CONSUME));
 
     private static final Pattern KEY = Pattern.compile(
-            Stream.of(Permission.values()).map(Permission::name).collect(Collectors.joining("|", "role\\.(.+)\\.(", ")")),
+            Stream.of(Permission.values())
+                    .map(Permission::name)
+                    .collect(Collectors.joining("|", "role\\.(.+)\\.(", ")")),
             Pattern.CASE_INSENSITIVE);
 
     private record Grant(String role, Permission permission) {}
@@ -53,7 +55,10 @@ final class Grants {
     Grants validated() {
         granted.forEach((grant, patterns) -> {
             if (grant.permission() != Permission.LOCK) { // the name of a lock can be any text
-                AmqpConfig.checkPatterns(lowerCase("role." + grant.role() + "." + grant.permission().name()), patterns);
+                AmqpConfig.checkPatterns(
+                        lowerCase("role." + grant.role() + "."
+                                + grant.permission().name()),
+                        patterns);
             }
         });
         Grants copy = new Grants();

@@ -86,7 +86,7 @@ class AmqpConfigTest {
         "prot,1,prot is not a setting",
         "prot,'',prot is not a setting",
         "role.a.send,${env:UNSET},${env:UNSET} has no value",
-        "role.a.read,*,role.a.read is not a setting",
+        "role.a.browse,*,role.a.browse is not a setting",
         "role.a.send,topic:news,role.a.send = topic:news is not allowed",
         "role.a.send,sales.>,only wildcard",
         "text.as.data,topic:news,text.as.data = topic:news is not allowed",

@@ -93,6 +93,10 @@ public final class ClientHandshake {
     private static byte[] frame(String text) {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         int size = FRAME_HEADER + body.length;
-        return ByteBuffer.allocate(size).putInt(size).putInt(FRAME_MARK).put(body).array();
+        return ByteBuffer.allocate(size)
+                .putInt(size)
+                .putInt(FRAME_MARK)
+                .put(body)
+                .array();
     }
 }

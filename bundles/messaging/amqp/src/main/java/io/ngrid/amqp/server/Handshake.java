@@ -218,7 +218,8 @@ final class Handshake implements FrameReader.Stage {
         } else if (login.isEmpty()) {
             deny(user, SaslCode.AUTH, "the user is unknown or the password is wrong", null);
         } else if (!mayConnect(server.access(login.get()))) {
-            String reason = "none of the roles " + login.get().roles() + " has a permission that this client can use; for one of them, add the"
+            String reason = "none of the roles " + login.get().roles()
+                    + " has a permission that this client can use; for one of them, add the"
                     + " line role.ROLE.send = PATTERNS or role.ROLE.consume = PATTERNS";
             deny(user, SaslCode.AUTH, reason, null);
         } else if (!channel.isActive()) {

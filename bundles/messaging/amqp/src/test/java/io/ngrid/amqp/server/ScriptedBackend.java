@@ -7,7 +7,6 @@ import io.ngrid.amqp.link.Refusal;
 import io.ngrid.api.ClientLink;
 import io.ngrid.api.NGridNode;
 import io.ngrid.spi.gateway.GatewayNode;
-import org.jspecify.annotations.Nullable;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +23,7 @@ import org.apache.qpid.protonj2.engine.Sender;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.Target;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves links without a node. It accepts each message and sends without end. A link's name selects other behaviour:

@@ -36,7 +36,13 @@ class RepositoryIT {
         try (Stream<Path> artifacts = Files.list(GROUP)) {
             return artifacts
                     .map(artifact -> artifact.getFileName().toString())
-                    .filter(artifact -> !List.of("ngrid", "ngrid-bom", "ngrid-client", "ngrid-features", "ngrid-jmx", "ngrid-testing")
+                    .filter(artifact -> !List.of(
+                                    "ngrid",
+                                    "ngrid-bom",
+                                    "ngrid-client",
+                                    "ngrid-features",
+                                    "ngrid-jmx",
+                                    "ngrid-testing")
                             .contains(artifact))
                     .filter(artifact -> !artifact.endsWith("jms-client") && !artifact.endsWith("-starter"))
                     .toList();
@@ -102,7 +108,14 @@ class RepositoryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ngrid-client", "ngrid-jms-client", "ngrid-jakarta-jms-client", "ngrid-jmx", "ngrid-spring-boot-starter"})
+    @ValueSource(
+            strings = {
+                "ngrid-client",
+                "ngrid-jms-client",
+                "ngrid-jakarta-jms-client",
+                "ngrid-jmx",
+                "ngrid-spring-boot-starter"
+            })
     void aLibraryIsPublishedCompletely(String artifact) throws IOException {
         aBundleHasItsPomSourcesAndLicences(artifact);
         assertThat(sibling(jar("ngrid-bom"), ".pom")).content().contains(">" + artifact + "<");
@@ -144,8 +157,8 @@ class RepositoryIT {
     void eachJarDeclaresTheModuleNameOfItsArtifact() throws IOException {
         List<String> artifacts = new ArrayList<>(bundles());
         artifacts.remove("ngrid-kryo");
-        artifacts.addAll(
-                List.of("ngrid", "ngrid-client", "ngrid-jmx", "ngrid-testing", "ngrid-jms-client", "ngrid-jakarta-jms-client"));
+        artifacts.addAll(List.of(
+                "ngrid", "ngrid-client", "ngrid-jmx", "ngrid-testing", "ngrid-jms-client", "ngrid-jakarta-jms-client"));
         for (String artifact : artifacts) {
             try (JarFile file = new JarFile(jar(artifact).toFile())) {
                 assertThat(file.getManifest().getMainAttributes().getValue("Automatic-Module-Name"))
