@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scenarios detect bugs in the calculation of downtime [T3] [T4]. */
+/** The scenarios detect bugs in the calculation of downtime [T3] [T4] and of deadlines [Q7]. */
 class TimeMutantsTest {
     private static final String DOWNTIME = "node/server/src/main/java/io/ngrid/node/loop/group/Downtime.java";
 
@@ -35,6 +35,9 @@ class TimeMutantsTest {
 
     static List<MutationCase> mutants() {
         return MutationCase.selected(List.of(
+                new MutationCase(
+                        Mutant.of("69", "expiries deferred to the next entry keep their old deadline", "node/state/src/main/java/io/ngrid/node/state/ExpiryIndex.java", "return Math.max(now + 1, firstEffect);", "return firstEffect;"),
+                        DeferredExpiryTest.class.getName() + "#idleLeaderEndsAllDelaysOfOneDeadline"),
                 new MutationCase(
                         Mutant.of(
                                 "80",

@@ -297,7 +297,7 @@ class LocksTest {
                         ? writes.apply((Action) args[0], () -> parts.client.write((Action) args[0], parts.timeoutNanos))
                         : method.invoke(parts.client, args));
         NodeLocks locks = new NodeLocks(node.id(), client, parts.timeoutNanos, parts.listenerThreads, clock);
-        parts.engine.watch().onLocksChanged(locks::changed);
+        parts.engine.watch().onLocksChanged(state -> locks.changed(state.locks()));
         opened.add(locks::close);
         return locks;
     }

@@ -58,7 +58,7 @@ public final class Mutants {
             Map.entry("66", 30L),
             Map.entry("67", 7L),
             Map.entry("68", 88L),
-            Map.entry("69", 244L),
+            
             Map.entry("70", 80L),
             Map.entry("71", 244L),
             Map.entry("72", 88L),
@@ -497,13 +497,7 @@ public final class Mutants {
                             "ready.get(i)",
                             "after.readyFrom(after.head() < after.tail() ? after.head() : 0)")
                     .and(STATE + "queue/QueueState.java", "long head() {", "public long head() {"),
-            Mutant.of(
-                            "69",
-                            "expiries deferred to the next entry keep their old deadline",
-                            STATE + "ExpiryIndex.java",
-                            "return Math.max(now + 1, firstEffect);",
-                            "return firstEffect;")
-                    .and(STATE + "Execution.java", "MAX_TRANSITIONS = 1_000;", "MAX_TRANSITIONS = 1;"),
+            
             Mutant.of(
                     "70",
                     "elements expire after half of their time to live",

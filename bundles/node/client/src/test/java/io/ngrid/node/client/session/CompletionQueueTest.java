@@ -1,9 +1,8 @@
-package io.ngrid.node.loop;
+package io.ngrid.node.client.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ngrid.node.loop.lanes.Lane;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CompletionQueueTest {
     private final Deque<Runnable> submitted = new ArrayDeque<>();
-    private final CompletionQueue completions = new CompletionQueue(new ManualLane());
+    private final CompletionQueue completions = new CompletionQueue(submitted::add);
     private final List<Integer> completed = new ArrayList<>();
 
     private void wake(int from, int to) {
@@ -69,16 +68,5 @@ class CompletionQueueTest {
         assertThat(submitted).isEmpty();
     }
 
-    private final class ManualLane implements Lane {
-        @Override
-        public boolean execute(Runnable task) {
-            return submitted.add(task);
-        }
-
-        @Override
-        public void wake() {}
-
-        @Override
-        public void stop() {}
-    }
+    
 }
