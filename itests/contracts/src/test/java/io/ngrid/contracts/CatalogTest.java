@@ -42,7 +42,9 @@ class CatalogTest extends Contract {
                 () -> node.map("a b", Codecs.string(), Codecs.string()));
     }
 
-    @Case(node = "queue(QueueSettings,Codec) topic(TopicSettings,Codec) map(MapSettings,Codec,Codec)", changesSettings = true)
+    @Case(
+            node = "queue(QueueSettings,Codec) topic(TopicSettings,Codec) map(MapSettings,Codec,Codec)",
+            changesSettings = true)
     void newSettingsOfAHandleApplyAndRepeatedOnesDoNot() {
         QueueSettings ofQueue = QueueSettings.of(name, "custom").withCapacity(1);
         TopicSettings ofTopic = TopicSettings.of(name, "string").withDedupWindow(HOUR);

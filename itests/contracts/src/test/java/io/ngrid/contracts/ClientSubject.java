@@ -23,8 +23,13 @@ import org.jspecify.annotations.Nullable;
  * prepares or observes its objects, go to its relay.
  */
 final class ClientSubject implements Subject, AutoCloseable {
-    private static final Map<Class<?>, Class<?>> SHARED_TYPES =
-            Map.of(NGridNode.class, Grid.class, DistributedMap.class, SharedMap.class, DistributedTopic.class, SharedTopic.class);
+    private static final Map<Class<?>, Class<?>> SHARED_TYPES = Map.of(
+            NGridNode.class,
+            Grid.class,
+            DistributedMap.class,
+            SharedMap.class,
+            DistributedTopic.class,
+            SharedTopic.class);
 
     private final Container relay;
     private @Nullable NGridClient client;
@@ -36,7 +41,8 @@ final class ClientSubject implements Subject, AutoCloseable {
     /** Whether a case checks only what a client can do. */
     static boolean canRun(Method test) {
         List<String> claimed = Api.claimedBy(test);
-        return !test.getAnnotation(Case.class).closesNode() && !test.getAnnotation(Case.class).changesSettings()
+        return !test.getAnnotation(Case.class).closesNode()
+                && !test.getAnnotation(Case.class).changesSettings()
                 && Stream.of(Api.values())
                         .allMatch(api -> api.methods()
                                 .filter(method -> claimed.contains(api.signature(method)))
@@ -67,8 +73,12 @@ final class ClientSubject implements Subject, AutoCloseable {
                     return method.invoke(onNode.call(), arguments);
                 }
                 Object result = own.invoke(shared, arguments);
-                Class<?> nodeType = result instanceof SharedMap ? DistributedMap.class : result instanceof SharedTopic ? DistributedTopic.class : null;
-                return nodeType == null || type != NGridNode.class ? result : combined(nodeType, result, () -> method.invoke(onNode.call(), arguments));
+                Class<?> nodeType = result instanceof SharedMap
+                        ? DistributedMap.class
+                        : result instanceof SharedTopic ? DistributedTopic.class : null;
+                return nodeType == null || type != NGridNode.class
+                        ? result
+                        : combined(nodeType, result, () -> method.invoke(onNode.call(), arguments));
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }

@@ -54,7 +54,8 @@ class ClientTest {
         QueueSettings stored = QueueSettings.of(name, "string").withCapacity(2);
         node.createQueue(stored);
 
-        DistributedQueue<String> queue = client.queue(stored.withCapacity(1).with(DeliverySettings.UNSET.withStrict(true)), Codecs.string());
+        DistributedQueue<String> queue =
+                client.queue(stored.withCapacity(1).with(DeliverySettings.UNSET.withStrict(true)), Codecs.string());
 
         assertThat(queue.offer("a") && queue.offer("b")).isTrue();
         assertThat(queue.isStrictlyOrdered()).isFalse();
@@ -77,7 +78,8 @@ class ClientTest {
         DistributedQueue<String> european = topic.subscribe("eu", HeaderFilter.selector("region IN ('de', 'fr')"));
 
         client.atomically(
-                topic.publishing("a", OfferOptions.NONE.withHeader("region", "us")), topic.publishing("b", OfferOptions.NONE.withHeader("region", "de")));
+                topic.publishing("a", OfferOptions.NONE.withHeader("region", "us")),
+                topic.publishing("b", OfferOptions.NONE.withHeader("region", "de")));
 
         assertThat(european).containsExactly("b");
     }
@@ -90,7 +92,10 @@ class ClientTest {
         node.deleteQueue(name, true);
         node.createQueue(QueueSettings.of(name, "bytes"));
 
-        Contract.await().until(() -> client.queueSettings(name).filter(old -> old.codec().equals("string")).isEmpty());
+        Contract.await()
+                .until(() -> client.queueSettings(name)
+                        .filter(old -> old.codec().equals("string"))
+                        .isEmpty());
         assertThatThrownBy(() -> queue.add("b")).isInstanceOf(ConfigurationException.class);
     }
 
@@ -127,7 +132,9 @@ class ClientTest {
             scan.nextAsync(100, Duration.ZERO).join().forEach(element -> scan.skip(element.sequence()));
         }
 
-        assertThat(scan.nextAsync(100, Duration.ZERO).join()).extracting(QueueElement::element).containsExactly("5000");
+        assertThat(scan.nextAsync(100, Duration.ZERO).join())
+                .extracting(QueueElement::element)
+                .containsExactly("5000");
     }
 
     @Test
@@ -140,6 +147,8 @@ class ClientTest {
 
         assertThatThrownBy(() -> queue.add("b")).isInstanceOf(NodeClosedException.class);
         assertThat(client.canServe()).isFalse();
-        Contract.await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().contains(client.name())));
+        Contract.await()
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().contains(client.name())));
     }
 }

@@ -46,14 +46,14 @@ final class Container implements AutoCloseable {
             case PLAIN -> new Plain();
             case BUNDLE -> new OfBundle();
             case SERVICE -> new Injected();
- case CLIENT -> client;
+            case CLIENT -> client;
             case TEST_NODE -> throw new IllegalArgumentException("a test node is not part of a cluster");
         };
     }
 
     @Override
     public void close() {
- client.close();
+        client.close();
         stop();
         services.close();
     }

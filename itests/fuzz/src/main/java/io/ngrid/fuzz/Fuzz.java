@@ -53,7 +53,14 @@ public final class Fuzz implements AutoCloseable {
             pair.awaitCalls();
             HandshakeTarget handshakes = new HandshakeTarget(pair, fakePeer);
             RequestTarget requests = new RequestTarget(pair, fakePeer);
-            targets.addAll(List.of(handshakes, handshakes, handshakes, requests, requests, new RelayTarget(pair), new RelayTarget(pair)));
+            targets.addAll(List.of(
+                    handshakes,
+                    handshakes,
+                    handshakes,
+                    requests,
+                    requests,
+                    new RelayTarget(pair),
+                    new RelayTarget(pair)));
         }
         texts = new TextTarget(pairs.get(0).clientNode(), directory.resolve("texts"));
         targets.addAll(List.of(parsers, parsers, directories, texts));

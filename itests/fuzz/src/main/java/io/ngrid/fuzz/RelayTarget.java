@@ -38,9 +38,17 @@ final class RelayTarget implements Target {
     @Override
     public void attempt(SplittableRandom random) throws Exception {
         Socket socket = new Socket();
-        RelayConnection relay = ((GatewayHost) pair.clientNode()).gateway().relay("fuzz", (_, name) -> !name.startsWith(HONEST), socket);
+        RelayConnection relay = ((GatewayHost) pair.clientNode())
+                .gateway()
+                .relay("fuzz", (_, name) -> !name.startsWith(HONEST), socket);
         try {
-            socket.send(relay, FrameCodec.encode(new ClientFrame.Hello(Release.CURRENT, FeatureLevel.LATEST, new UUID(5, random.nextInt(1_000)), System.nanoTime())));
+            socket.send(
+                    relay,
+                    FrameCodec.encode(new ClientFrame.Hello(
+                            Release.CURRENT,
+                            FeatureLevel.LATEST,
+                            new UUID(5, random.nextInt(1_000)),
+                            System.nanoTime())));
             long link = socket.link.get(Timeouts.HANG.toNanos(), TimeUnit.NANOSECONDS);
             RecordGenerator values = new RecordGenerator(random, Request.Batch.class);
             UUID session = new UUID(random.nextLong(), random.nextLong());
@@ -54,14 +62,17 @@ final class RelayTarget implements Target {
         }
     }
 
-    private static byte[] frame(SplittableRandom random, RecordGenerator values, long link, UUID session, int sequence) {
-        Request.Write write = new Request.Write(session, sequence, 1, List.of(), random.nextBoolean(), 0, values.of(Action.class));
+    private static byte[] frame(
+            SplittableRandom random, RecordGenerator values, long link, UUID session, int sequence) {
+        Request.Write write =
+                new Request.Write(session, sequence, 1, List.of(), random.nextBoolean(), 0, values.of(Action.class));
         return switch (random.nextInt(12)) {
             case 0 -> Mutator.mutate(calls(link, ClientCodec.encode(write)), random);
             case 1 -> calls(link, Mutator.mutate(ClientCodec.encode(write), random));
             case 2 -> calls(link, ClientCodec.encode(values.of(Request.class)));
             case 3 -> FrameCodec.encode(values.of(ClientFrame.Follow.class));
-            case 4, 5 -> calls(link, ClientCodec.encode(new Request.Read(session, sequence, 0, 100, values.of(Query.class))));
+            case 4, 5 ->
+                calls(link, ClientCodec.encode(new Request.Read(session, sequence, 0, 100, values.of(Query.class))));
             default -> calls(link, ClientCodec.encode(write));
         };
     }

@@ -44,7 +44,7 @@ final class Caller {
      */
     CompletableFuture<?> call(Call.Operation operation, long waitNanos, long timeoutNanos, Runnable onComplete) {
         GridClient client = client();
- long number = recorder.invoked(node, remote, operation);
+        long number = recorder.invoked(node, remote, operation);
         int agreedClasses = catalog.agreed(operation.name());
         CompletableFuture<?> future = send(client, operation, number, waitNanos, timeoutNanos);
         future.whenComplete((value, error) -> {

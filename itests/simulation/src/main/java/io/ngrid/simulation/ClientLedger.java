@@ -40,7 +40,8 @@ final class ClientLedger {
         }
         if (pending < MAX_PENDING && !client.isFrozen()) {
             progressNanos = pending++ == 0 ? cluster.time().now() : progressNanos;
-            CompletableFuture<?> offer = client.calls.write(new QueueAction.Offer(queue, List.of(Values.encode(offers.size(), 0))), TIMEOUT_NANOS);
+            CompletableFuture<?> offer = client.calls.write(
+                    new QueueAction.Offer(queue, List.of(Values.encode(offers.size(), 0))), TIMEOUT_NANOS);
             offers.add(offer);
             var _ = offer.whenComplete((_, _) -> {
                 pending--;
@@ -60,7 +61,10 @@ final class ClientLedger {
     }
 
     Optional<Throwable> firstFailure() {
-        return offers.stream().filter(CompletableFuture::isCompletedExceptionally).map(CompletableFuture::exceptionNow).findFirst();
+        return offers.stream()
+                .filter(CompletableFuture::isCompletedExceptionally)
+                .map(CompletableFuture::exceptionNow)
+                .findFirst();
     }
 
     /** Each offer has taken effect at most once, in order, and as its outcome says. */
@@ -70,18 +74,24 @@ final class ClientLedger {
             page.forEach(body -> stored.add(Values.decode(body)));
         }
         InvariantMonitor monitor = cluster.monitor();
-        monitor.require(stored.equals(stored.stream().distinct().sorted().toList()), "[K2]", () -> "the offers of " + client + " are repeated or reordered: " + stored);
+        monitor.require(
+                stored.equals(stored.stream().distinct().sorted().toList()),
+                "[K2]",
+                () -> "the offers of " + client + " are repeated or reordered: " + stored);
         for (int i = 0; i < offers.size(); i++) {
             long number = i;
-            Throwable failure = offers.get(i).isCompletedExceptionally() ? offers.get(i).exceptionNow() : null;
+            Throwable failure =
+                    offers.get(i).isCompletedExceptionally() ? offers.get(i).exceptionNow() : null;
             monitor.require(
                     failure instanceof OutcomeUnknownException || stored.contains(number) == (failure == null),
                     failure instanceof PermissionDeniedException ? "[K5]" : "[S4]",
-                    () -> "offer " + number + " of " + client + (failure == null ? " has succeeded, but is lost" : " is stored, despite " + failure));
+                    () -> "offer " + number + " of " + client
+                            + (failure == null ? " has succeeded, but is lost" : " is stored, despite " + failure));
         }
     }
 
     private List<byte[]> poll(SimulatedNode reader) {
-        return cluster.await(reader.client().write(new QueueAction.Poll(queue, 500), TIMEOUT_NANOS)).bodies();
+        return cluster.await(reader.client().write(new QueueAction.Poll(queue, 500), TIMEOUT_NANOS))
+                .bodies();
     }
 }

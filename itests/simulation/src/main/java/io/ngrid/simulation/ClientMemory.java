@@ -22,13 +22,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientMemory {
     private static final List<String> WALKED = List.of(
-            "io.ngrid.node.loop.leader.", "io.ngrid.node.loop.relay.", "io.ngrid.node.loop.RelayTraffic", "io.ngrid.node.client.remote.", "io.ngrid.node.rpc.", "io.ngrid.node.command.");
+            "io.ngrid.node.loop.leader.",
+            "io.ngrid.node.loop.relay.",
+            "io.ngrid.node.loop.RelayTraffic",
+            "io.ngrid.node.client.remote.",
+            "io.ngrid.node.rpc.",
+            "io.ngrid.node.command.");
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             List<Field> fields = Stream.of(type.getDeclaredFields())
-                    .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers())
+                            && !field.getType().isPrimitive())
                     .toList();
             fields.forEach(field -> field.setAccessible(true));
             return fields;
@@ -55,7 +61,12 @@ final class ClientMemory {
 
     private static @Nullable Object field(@Nullable Object owner, String name) {
         Objects.requireNonNull(owner);
-        return read(FIELDS.get(owner.getClass()).stream().filter(field -> field.getName().equals(name)).findAny().orElseThrow(), owner);
+        return read(
+                FIELDS.get(owner.getClass()).stream()
+                        .filter(field -> field.getName().equals(name))
+                        .findAny()
+                        .orElseThrow(),
+                owner);
     }
 
     private static @Nullable Object read(Field field, Object owner) {
@@ -86,7 +97,8 @@ final class ClientMemory {
                     holders.add(holder);
                 }
                 if (WALKED.stream().anyMatch(type::startsWith) && !type.endsWith(".ElementReader")) {
-                    FIELDS.get(value.getClass()).forEach(field -> walk(read(field, value), type + "." + field.getName()));
+                    FIELDS.get(value.getClass())
+                            .forEach(field -> walk(read(field, value), type + "." + field.getName()));
                 }
             }
         }

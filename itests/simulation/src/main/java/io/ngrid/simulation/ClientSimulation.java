@@ -66,7 +66,8 @@ final class ClientSimulation {
         random = new SplittableRandom(seed * 0x9e3779b97f4a7c15L + 5);
         SizeLimits limits = new SizeLimits(128 << 10);
         int nodes = (int) Plan.pick(random, 3, 3, 3, 5);
-        cluster = new SimulatedCluster(nodes, 0, seed, Duration.ofSeconds(1), limits.outboundBytes(), components, listener);
+        cluster = new SimulatedCluster(
+                nodes, 0, seed, Duration.ofSeconds(1), limits.outboundBytes(), components, listener);
         cluster.limits = limits;
         cluster.template().sessionTimeout(SESSION_TIMEOUT);
         for (int i = 0; i < nodes; i++) {
@@ -110,7 +111,13 @@ final class ClientSimulation {
 
     private void start() {
         cluster.startAll();
-        await("[E4]", "a leader", 20, () -> cluster.nodes().getLast().isLeader() && cluster.nodes().stream().allMatch(node -> node.client().canServe()));
+        await(
+                "[E4]",
+                "a leader",
+                20,
+                () -> cluster.nodes().getLast().isLeader()
+                        && cluster.nodes().stream()
+                                .allMatch(node -> node.client().canServe()));
         Stream.of(HostileClient.QUEUE, HostileClient.SECRET, EMPTY).forEach(this::createQueue);
         write(new CatalogAction.CreateMap(MapSettings.of(HostileClient.MAP, "bytes", "bytes")));
         write(new CatalogAction.CreateMap(MapSettings.of(HostileClient.SECRET, "bytes", "bytes")));
@@ -130,7 +137,10 @@ final class ClientSimulation {
     /** Its clock has any origin, and drifts. */
     private SimulatedClient newClient() {
         lives++;
-        NodeClock clock = new NodeClock(cluster.time().now(), random.nextLong(-1_000_000 * SECOND, 1_000_000 * SECOND), 1_000_000 + random.nextInt(-500, 501));
+        NodeClock clock = new NodeClock(
+                cluster.time().now(),
+                random.nextLong(-1_000_000 * SECOND, 1_000_000 * SECOND),
+                1_000_000 + random.nextInt(-500, 501));
         return new SimulatedClient(cluster, "billing", clock, cluster.nodes());
     }
 
@@ -145,7 +155,8 @@ final class ClientSimulation {
         hold(cluster.node(1 + random.nextInt(cluster.nodes().size())).client(), "lock-of-node");
         long epoch = state().appliedEpoch();
         Member victim = ledgers.getFirst().client.engine.self();
-        UUID session = state().sessions().find(each -> each._2.owner().equals(victim)).get()._1;
+        UUID session =
+                state().sessions().find(each -> each._2.owner().equals(victim)).get()._1;
         HostileClient.Kind[] kinds = HostileClient.Kind.values();
         HostileClient.Kind most = kinds[(int) (seed / 8 % kinds.length)];
         List<HostileClient> hostile = new ArrayList<>();
@@ -157,25 +168,37 @@ final class ClientSimulation {
         SimulatedClient honest = newClient();
         for (int step = 0; step < 24; step++) {
             if (step == 8) {
-                Action put = new MapAction.PutAll(HostileClient.MAP, List.of(new byte[] {4}), List.of(new byte[cluster.limits.payloadBytes() / 2]));
-                largeCalls = honest.calls.write(put, 2 * TIMEOUT).thenCompose(_ -> honest.calls.read(new Query.Browse(HostileClient.QUEUE, 0, 1), 2 * TIMEOUT));
+                Action put = new MapAction.PutAll(
+                        HostileClient.MAP,
+                        List.of(new byte[] {4}),
+                        List.of(new byte[cluster.limits.payloadBytes() / 2]));
+                largeCalls = honest.calls
+                        .write(put, 2 * TIMEOUT)
+                        .thenCompose(_ -> honest.calls.read(new Query.Browse(HostileClient.QUEUE, 0, 1), 2 * TIMEOUT));
             }
             cluster.time().runFor(SECOND / 8);
             checkBounds(hostile.size());
         }
         CompletableFuture<?> calls = largeCalls;
         await("[K4]", "the large calls of an honest client", 20, calls::isDone);
-        require(!calls.isCompletedExceptionally(), "[K4]", () -> "a large call fails beside " + most + ": " + calls.exceptionNow());
+        require(
+                !calls.isCompletedExceptionally(),
+                "[K4]",
+                () -> "a large call fails beside " + most + ": " + calls.exceptionNow());
         honest.kill(true);
         hostile.forEach(HostileClient::stop);
         renewing = false;
         require(state().appliedEpoch() == epoch, "[K4]", () -> most + " has caused an election");
-        require(Objects.requireNonNull(state().queue(HostileClient.SECRET)).offered() == 0, "[K5]", () -> "a denied offer has taken effect");
+        require(
+                Objects.requireNonNull(state().queue(HostileClient.SECRET)).offered() == 0,
+                "[K5]",
+                () -> "a denied offer has taken effect");
         requireNoFailure("[K4]", most.toString());
     }
 
     private void hold(GridClient holder, String lock) {
-        Result granted = cluster.await(holder.write(new LockAction.Acquire(lock, new UUID(0, 1), "", LEASE), TIMEOUT)).result();
+        Result granted = cluster.await(holder.write(new LockAction.Acquire(lock, new UUID(0, 1), "", LEASE), TIMEOUT))
+                .result();
         renew(holder, new LockAction.Renew(lock, ((Result.Locked) granted).token(), LEASE));
     }
 
@@ -184,7 +207,10 @@ final class ClientSimulation {
             if (renewing) {
                 var _ = holder.renew(renewal, LEASE / 2)
                         .whenComplete((done, error) -> cluster.monitor()
-                                .require(!renewing || (error == null && done.flag()), "[K4]", () -> "the holder of " + renewal.lock() + " loses its lease: " + error));
+                                .require(
+                                        !renewing || (error == null && done.flag()),
+                                        "[K4]",
+                                        () -> "the holder of " + renewal.lock() + " loses its lease: " + error));
                 renew(holder, renewal);
             }
         });
@@ -195,22 +221,42 @@ final class ClientSimulation {
         ClientLimits limits = cluster.limits.clients();
         long call = cluster.limits.payloadBytes();
         long perClient = 2L * limits.smallFrameBytes() + (16 << 10) + limits.reserveBytes();
-        long relay = limits.assemblyBytes() + 2 * call + 2 * limits.totalUnsentBytes() + limits.relayWindowBytes() + clients * perClient;
-        long leader = cluster.nodes().size() * 2 * (2 * limits.relayWindowBytes() + call) + 2 * limits.totalUnsentBytes();
+        long relay = limits.assemblyBytes()
+                + 2 * call
+                + 2 * limits.totalUnsentBytes()
+                + limits.relayWindowBytes()
+                + clients * perClient;
+        long leader =
+                cluster.nodes().size() * 2 * (2 * limits.relayWindowBytes() + call) + 2 * limits.totalUnsentBytes();
         for (SimulatedNode node : cluster.nodes()) {
             long bytes = ClientMemory.of(node).bytes;
             long bound = relay + (node.isLeader() ? leader : 0);
             require(bytes <= bound, "[K4]", () -> node + " holds " + bytes + " bytes for clients; allowed: " + bound);
         }
         // Results beyond the total limit stay for up to three seconds, at most one for each session.
-        state().sessions().values().filter(session -> session.owner().isClient()).forEach(session -> {
-            long bytes = session.results().runs().stream().mapToLong(run -> run.result() instanceof Result.Previous previous && previous.value() != null ? previous.value().length : 0).sum();
-            require(bytes <= limits.rememberedBytes() + call, "[K4]", () -> session.owner() + " keeps results of " + bytes + " bytes");
-        });
+        state().sessions()
+                .values()
+                .filter(session -> session.owner().isClient())
+                .forEach(session -> {
+                    long bytes = session.results().runs().stream()
+                            .mapToLong(
+                                    run -> run.result() instanceof Result.Previous previous && previous.value() != null
+                                            ? previous.value().length
+                                            : 0)
+                            .sum();
+                    require(
+                            bytes <= limits.rememberedBytes() + call,
+                            "[K4]",
+                            () -> session.owner() + " keeps results of " + bytes + " bytes");
+                });
     }
 
     private void requireNoFailure(String rule, String cause) {
-        ledgers.forEach(ledger -> require(ledger.firstFailure().isEmpty(), rule, () -> "a call of " + ledger.client + " fails after " + cause + ": " + ledger.firstFailure().orElseThrow()));
+        ledgers.forEach(ledger -> require(
+                ledger.firstFailure().isEmpty(),
+                rule,
+                () -> "a call of " + ledger.client + " fails after " + cause + ": "
+                        + ledger.firstFailure().orElseThrow()));
     }
 
     // ---- faults
@@ -218,7 +264,9 @@ final class ClientSimulation {
     private void loseNode() {
         cluster.time().runFor(SECOND);
         ledgers.forEach(ledger -> ledger.longestStallNanos = 0);
-        SimulatedNode lost = random.nextBoolean() ? cluster.awaitLeader() : ledgers.getFirst().client.relay();
+        SimulatedNode lost = random.nextBoolean()
+                ? cluster.awaitLeader()
+                : ledgers.getFirst().client.relay();
         boolean freezes = random.nextBoolean();
         faults++;
         if (freezes) {
@@ -229,7 +277,11 @@ final class ClientSimulation {
         // The frozen relay may outlast the sessions, and then forwards what it has read before.
         cluster.time().runFor(Plan.pick(random, 6, 12) * SECOND);
         for (ClientLedger ledger : ledgers) {
-            require(ledger.longestStallNanos <= 5 * SECOND, "[K3]", () -> "the calls of " + ledger.client + " stall for " + ledger.longestStallNanos + " ns without " + lost);
+            require(
+                    ledger.longestStallNanos <= 5 * SECOND,
+                    "[K3]",
+                    () -> "the calls of " + ledger.client + " stall for " + ledger.longestStallNanos + " ns without "
+                            + lost);
         }
         lost.resume();
         cluster.startAll();
@@ -254,7 +306,8 @@ final class ClientSimulation {
                     default -> {
                         client.cutOff(random.nextBoolean() ? 0 : 7 * SECOND / 2);
                         client.setRights((use, _) -> use != ClientRights.Use.SEND);
-                        cluster.time().at(cluster.time().now() + 4 * SECOND, () -> client.setRights(SimulatedClient.ALL));
+                        cluster.time()
+                                .at(cluster.time().now() + 4 * SECOND, () -> client.setRights(SimulatedClient.ALL));
                     }
                 }
             }
@@ -280,8 +333,14 @@ final class ClientSimulation {
                 client.cutOff(random.nextLong(4 * SECOND));
             }
             boolean isPaused = change % 2 == 0;
-            await("[K6]", "the views of " + client, 8, () -> client.calls.catalog().queue(EMPTY) instanceof QueueProfile queue && queue.isPaused() == isPaused
-                    && client.locks.get(AWAITED) instanceof LockState held && held.token() == lock.token());
+            await(
+                    "[K6]",
+                    "the views of " + client,
+                    8,
+                    () -> client.calls.catalog().queue(EMPTY) instanceof QueueProfile queue
+                            && queue.isPaused() == isPaused
+                            && client.locks.get(AWAITED) instanceof LockState held
+                            && held.token() == lock.token());
             write(new LockAction.Release(AWAITED, lock.token()));
         }
         unfollow.run();
@@ -291,13 +350,19 @@ final class ClientSimulation {
     private void checkShortLives(int count) {
         write(new LockAction.Acquire(AWAITED, new UUID(2, 0), "", LockAction.MAX_LEASE_NANOS));
         for (int done = 0; done < count; ) {
-            List<SimulatedClient> group = Stream.generate(this::newClient).limit(Math.min(100, count - done)).toList();
+            List<SimulatedClient> group = Stream.generate(this::newClient)
+                    .limit(Math.min(100, count - done))
+                    .toList();
             List<CompletableFuture<?>> calls = new ArrayList<>();
             for (SimulatedClient client : group) {
                 var _ = client.engine.followLock(AWAITED);
                 calls.add(client.engine.follow(false, EMPTY, 1, TIMEOUT));
-                calls.add(client.calls.write(new LockAction.Await(new LockAction.Acquire(AWAITED, new UUID(3, random.nextLong()), "", LEASE), true), TIMEOUT));
-                var _ = client.calls.receiveWaiting(new DeliveryAction.Receive(EMPTY, 1, LEASE), 1_000 * SECOND, TIMEOUT);
+                calls.add(client.calls.write(
+                        new LockAction.Await(
+                                new LockAction.Acquire(AWAITED, new UUID(3, random.nextLong()), "", LEASE), true),
+                        TIMEOUT));
+                var _ = client.calls.receiveWaiting(
+                        new DeliveryAction.Receive(EMPTY, 1, LEASE), 1_000 * SECOND, TIMEOUT);
             }
             await("[K3]", "the first calls", 10, () -> calls.stream().allMatch(CompletableFuture::isDone));
             if (done == 0) {
@@ -313,9 +378,21 @@ final class ClientSimulation {
             done += group.size();
             cluster.time().runFor(SECOND);
         }
-        await("[K2]", "the end of all sessions", 20, () -> state().sessions().values().forAll(session -> !session.owner().isClient()));
+        await(
+                "[K2]",
+                "the end of all sessions",
+                20,
+                () -> state().sessions()
+                        .values()
+                        .forAll(session -> !session.owner().isClient()));
         cluster.time().runFor(SECOND);
-        require(state().ended().values().forAll(ended -> cluster.nodes().stream().anyMatch(node -> node.is(new Member(node.id(), ended.storage())))), "[K2]", () -> "clients have left tombstones");
+        require(
+                state().ended()
+                        .values()
+                        .forAll(ended -> cluster.nodes().stream()
+                                .anyMatch(node -> node.is(new Member(node.id(), ended.storage())))),
+                "[K2]",
+                () -> "clients have left tombstones");
         LockState lock = Objects.requireNonNull(state().locks().get(AWAITED));
         require(lock.queue().isEmpty(), "[K2]", () -> "ended clients still wait for a lock: " + lock.queue());
         for (SimulatedNode node : cluster.nodes()) {
@@ -331,7 +408,10 @@ final class ClientSimulation {
         cluster.time().runFor(7 * SECOND);
         long entries = state().appliedIndex() - before.appliedIndex();
         long ended = before.sessions().size() - state().sessions().size();
-        require(entries <= ended + 1, "[K6]", () -> "idle clients have written " + entries + " entries, while " + ended + " sessions ended");
+        require(
+                entries <= ended + 1,
+                "[K6]",
+                () -> "idle clients have written " + entries + " entries, while " + ended + " sessions ended");
     }
 
     private GridState state() {
@@ -339,7 +419,10 @@ final class ClientSimulation {
     }
 
     private void await(String rule, String what, long seconds, BooleanSupplier condition) {
-        require(cluster.time().tryRunUntil(condition, seconds * SECOND), rule, () -> "timed out after " + seconds + " s: " + what + "; " + cluster.states());
+        require(
+                cluster.time().tryRunUntil(condition, seconds * SECOND),
+                rule,
+                () -> "timed out after " + seconds + " s: " + what + "; " + cluster.states());
     }
 
     private void require(boolean condition, String rule, Supplier<String> message) {

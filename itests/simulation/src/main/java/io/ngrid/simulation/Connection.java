@@ -375,7 +375,9 @@ final class Connection {
         if (message instanceof ClientResponse response) {
             return withoutAddresses(ClientCodec.decodeResponses(response.body()));
         }
-        return message instanceof Relayed relayed ? withoutAddresses(RelayCodec.decode(relayed.body())) : message.toString();
+        return message instanceof Relayed relayed
+                ? withoutAddresses(RelayCodec.decode(relayed.body()))
+                : message.toString();
     }
 
     /** Strips the identity hash codes of arrays, which differ from run to run. */
@@ -391,7 +393,7 @@ final class Connection {
                 size += entry.size();
             }
         } else if (message instanceof CallMessage call) {
- size += call.body().length;
+            size += call.body().length;
         } else if (message instanceof LogEntries fetched) {
             for (var entry : fetched.entries()) {
                 size += entry.size();

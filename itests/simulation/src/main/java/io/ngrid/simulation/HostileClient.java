@@ -121,7 +121,12 @@ final class HostileClient implements VirtualSocket.Owner {
     }
 
     private final class Attempt implements Dialer.Events {
-        final VirtualSocket socket = new VirtualSocket(cluster.time(), random, HostileClient.this, cluster.node(1 + random.nextInt(cluster.nodes().size())), this);
+        final VirtualSocket socket = new VirtualSocket(
+                cluster.time(),
+                random,
+                HostileClient.this,
+                cluster.node(1 + random.nextInt(cluster.nodes().size())),
+                this);
         private final FrameAssembler frames = new FrameAssembler(Integer.MAX_VALUE);
         private final UUID session = new UUID(random.nextLong(), random.nextLong());
         boolean isOpen;
@@ -134,7 +139,8 @@ final class HostileClient implements VirtualSocket.Owner {
 
         @Override
         public void loggedIn() {
-            socket.write(FrameCodec.encode(new ClientFrame.Hello(Release.CURRENT, FeatureLevel.LATEST, new UUID(random.nextLong(), 0), 1)));
+            socket.write(FrameCodec.encode(
+                    new ClientFrame.Hello(Release.CURRENT, FeatureLevel.LATEST, new UUID(random.nextLong(), 0), 1)));
         }
 
         @Override
@@ -148,16 +154,31 @@ final class HostileClient implements VirtualSocket.Owner {
                 } else if (decoded instanceof ClientFrame.Results(byte[] body)) {
                     ClientCodec.decodeResponses(body).forEach(this::check);
                 } else if (decoded instanceof ClientFrame.View view) {
-                    cluster.monitor().require(!view.object().name().equals(SECRET) || view.view() instanceof ObjectView.Absent, "[K5]", () -> "a user without rights gets " + view);
+                    cluster.monitor()
+                            .require(
+                                    !view.object().name().equals(SECRET) || view.view() instanceof ObjectView.Absent,
+                                    "[K5]",
+                                    () -> "a user without rights gets " + view);
                 }
             }
         }
 
         private void check(Response response) {
             isOpen |= response instanceof Response.Opened;
-            boolean hasResult = response instanceof Response.Executed || response instanceof Response.Answered || response instanceof Response.Settled || response instanceof Response.Gap;
-            cluster.monitor().require(!hasResult || kind != Kind.THIEF, "[K1]", () -> "a client gets " + response + " of another client's session");
-            cluster.monitor().require(!hasResult || kind != Kind.FORBIDDEN, "[K5]", () -> "a user without rights gets " + response);
+            boolean hasResult = response instanceof Response.Executed
+                    || response instanceof Response.Answered
+                    || response instanceof Response.Settled
+                    || response instanceof Response.Gap;
+            cluster.monitor()
+                    .require(
+                            !hasResult || kind != Kind.THIEF,
+                            "[K1]",
+                            () -> "a client gets " + response + " of another client's session");
+            cluster.monitor()
+                    .require(
+                            !hasResult || kind != Kind.FORBIDDEN,
+                            "[K5]",
+                            () -> "a user without rights gets " + response);
         }
 
         @Override
@@ -179,7 +200,8 @@ final class HostileClient implements VirtualSocket.Owner {
         }
 
         private Action put(int key, int bytes) {
-            return new MapAction.Put(MAP, new byte[] {2, (byte) key, (byte) (key >> 8)}, new byte[bytes], MapAction.Condition.ALWAYS, 0);
+            return new MapAction.Put(
+                    MAP, new byte[] {2, (byte) key, (byte) (key >> 8)}, new byte[bytes], MapAction.Condition.ALWAYS, 0);
         }
 
         private Request read(Query query, long after) {
@@ -189,30 +211,40 @@ final class HostileClient implements VirtualSocket.Owner {
         void flood() {
             switch (kind) {
                 case SMALL_WRITES -> {
-                    List<Action> puts = IntStream.range(0, 50).mapToObj(key -> put(100 + key, 1)).toList();
-                    Command.Batch batch = new Command.Batch(session, next, next, List.of(), List.of(), Command.steps(puts));
+                    List<Action> puts = IntStream.range(0, 50)
+                            .mapToObj(key -> put(100 + key, 1))
+                            .toList();
+                    Command.Batch batch =
+                            new Command.Batch(session, next, next, List.of(), List.of(), Command.steps(puts));
                     next += puts.size();
                     send(new Request.Batch(batch, CommandCodec.encode(batch)));
                 }
-                case LARGE_WRITES -> send(write(new MapAction.PutAll(MAP, List.of(new byte[] {3}), List.of(new byte[largeBytes]))));
+                case LARGE_WRITES ->
+                    send(write(new MapAction.PutAll(MAP, List.of(new byte[] {3}), List.of(new byte[largeBytes]))));
                 case FROZEN_READER -> {
                     send(read(new Query.Get(MAP, LARGE_KEY), 0));
                     send(read(new Query.Browse(QUEUE, 0, 100), 0));
                     send(write(new MapAction.Put(MAP, LARGE_KEY, new byte[1], MapAction.Condition.ABSENT, 0)));
                 }
-                case UNSETTLED_RESULTS -> send(write(new MapAction.Put(MAP, LARGE_KEY, new byte[1], MapAction.Condition.ABSENT, 0)));
+                case UNSETTLED_RESULTS ->
+                    send(write(new MapAction.Put(MAP, LARGE_KEY, new byte[1], MapAction.Condition.ABSENT, 0)));
                 case STUCK_READS -> send(read(new Query.Get(MAP, new byte[random.nextInt(largeBytes / 4)]), 1_000_000));
                 case UNFINISHED_FRAME -> {
                     byte[] frame = frame(write(put(0, largeBytes)));
                     socket.write(next == 2 ? Arrays.copyOf(frame, frame.length - 2_000) : new byte[1]);
                 }
                 case MALFORMED -> {
-                    byte[] frame = frame(random.nextBoolean() ? write(put(0, 8)) : new Request.Interest(QUEUE, random.nextBoolean(), 1));
+                    byte[] frame = frame(
+                            random.nextBoolean()
+                                    ? write(put(0, 8))
+                                    : new Request.Interest(QUEUE, random.nextBoolean(), 1));
                     frame[random.nextInt(frame.length)] = (byte) random.nextInt();
                     socket.write(frame);
                 }
                 case FORBIDDEN -> forbidden();
-                case THIEF -> send(new Request.Write(victim.get(), 1 + random.nextInt(3), 1, List.of(), true, 0, Request.Write.PROBE));
+                case THIEF ->
+                    send(new Request.Write(
+                            victim.get(), 1 + random.nextInt(3), 1, List.of(), true, 0, Request.Write.PROBE));
             }
         }
 
@@ -221,11 +253,16 @@ final class HostileClient implements VirtualSocket.Owner {
             switch (random.nextInt(6)) {
                 case 0 -> send(write(offer));
                 case 1 -> send(write(new CompositeAction.Atomically(List.of(), List.of(put(0, 1), offer))));
-                case 2 -> send(write(new CompositeAction.Atomically(List.of(new CompositeAction.Condition(SECRET, LARGE_KEY, 0)), List.of(put(0, 1)))));
+                case 2 ->
+                    send(write(new CompositeAction.Atomically(
+                            List.of(new CompositeAction.Condition(SECRET, LARGE_KEY, 0)), List.of(put(0, 1)))));
                 case 3 -> send(read(new Query.Browse(SECRET, 0, 1), 0));
-                case 4 -> socket.write(FrameCodec.encode(new ClientFrame.Follow(new ObjectName(ObjectName.Kind.QUEUE, SECRET), 0)));
+                case 4 ->
+                    socket.write(FrameCodec.encode(
+                            new ClientFrame.Follow(new ObjectName(ObjectName.Kind.QUEUE, SECRET), 0)));
                 default -> {
-                    Command.Batch batch = new Command.Batch(session, next, next++, List.of(), List.of(), Command.steps(List.of(offer)));
+                    Command.Batch batch = new Command.Batch(
+                            session, next, next++, List.of(), List.of(), Command.steps(List.of(offer)));
                     send(new Request.Batch(batch, CommandCodec.encode(batch)));
                 }
             }

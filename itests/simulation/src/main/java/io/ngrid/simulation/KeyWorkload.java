@@ -177,7 +177,7 @@ final class KeyWorkload {
 
     private CompletableFuture<GridClient.WriteResult> write(SimulatedNode node, Action action) {
         GridClient client = action instanceof LockAction.Break ? node.client() : node.application();
- return track(client.write(action, timeoutNanos));
+        return track(client.write(action, timeoutNanos));
     }
 
     private CompletableFuture<GridClient.WriteResult> track(CompletableFuture<GridClient.WriteResult> call) {

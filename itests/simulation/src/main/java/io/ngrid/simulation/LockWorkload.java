@@ -143,7 +143,9 @@ final class LockWorkload {
     }
 
     private CompletableFuture<?> renew(Holder holder, long now) {
-        return holder.node.application().renew(new LockAction.Renew(LOCK, holder.token, holder.leaseNanos), holder.leaseNanos)
+        return holder.node
+                .application()
+                .renew(new LockAction.Renew(LOCK, holder.token, holder.leaseNanos), holder.leaseNanos)
                 .thenAccept(done -> {
                     if (done.flag()) {
                         holder.timer.acknowledged(now, clock(holder.node));

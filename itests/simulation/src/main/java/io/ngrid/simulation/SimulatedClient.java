@@ -44,7 +44,8 @@ final class SimulatedClient implements Dialer, RemoteEngine.Host, VirtualSocket.
         random = cluster.time().random().split();
         lanes = new VirtualLanes(cluster.time(), clock, 20_000, (_, e) -> {
             StackTraceElement[] stack = e.getStackTrace();
-            cluster.monitor().fail("[K3]", "a client of " + user + " fails: " + e + (stack.length > 0 ? " at " + stack[0] : ""));
+            cluster.monitor()
+                    .fail("[K3]", "a client of " + user + " fails: " + e + (stack.length > 0 ? " at " + stack[0] : ""));
         });
         FlowLimits flow = FlowLimits.ofClient(Duration.ofSeconds(10), cluster.limits);
         engine = new RemoteEngine(user, this, cluster.limits, flow, random.split(), this);
@@ -93,7 +94,8 @@ final class SimulatedClient implements Dialer, RemoteEngine.Host, VirtualSocket.
 
     @Override
     public Dialer.Connection dial(String address, Dialer.Events events) {
-        socket = new VirtualSocket(cluster.time(), random, this, relays.get(addresses().indexOf(address)), events);
+        socket = new VirtualSocket(
+                cluster.time(), random, this, relays.get(addresses().indexOf(address)), events);
         return socket;
     }
 

@@ -189,7 +189,7 @@ final class SimulatedNode {
         EventLoopClient calls = new EventLoopClient(started, nodeLanes::nanoTime, cluster::caller);
         calls.enterCallbackThread(); // the only thread must never block on backpressure
         client = calls;
- remote = cluster.hasClients ? new SimulatedClient(cluster, "app-" + id(), clock, cluster.nodes()) : null;
+        remote = cluster.hasClients ? new SimulatedClient(cluster, "app-" + id(), clock, cluster.nodes()) : null;
         started.start(failure -> {
             if (failure != null) {
                 refusedToStart(failure);
@@ -209,7 +209,7 @@ final class SimulatedNode {
         VirtualLanes nodeLanes = lanes;
         if (nodeLanes != null) { // shut down, as an application would after the exception
             nodeLanes.crash();
- killRemote(true);
+            killRemote(true);
             lanes = null;
             engine = null;
             client = null;
@@ -336,7 +336,7 @@ final class SimulatedNode {
         }
         cluster.trace().note((loss == Loss.NONE ? "kill " : "power cut ") + loss + " " + id());
         dying.crash();
- killRemote(loss == Loss.NONE);
+        killRemote(loss == Loss.NONE);
         lanes = null;
         engine = null;
         client = null;
@@ -381,7 +381,9 @@ final class SimulatedNode {
         if (lanes != null && !lanes.isPaused()) {
             cluster.trace().note("pause " + id());
             lanes.pause();
- if (remote != null) { remote.pause(); }
+            if (remote != null) {
+                remote.pause();
+            }
         }
     }
 
@@ -390,7 +392,9 @@ final class SimulatedNode {
         if (stopped != null && stopped.isPaused()) {
             cluster.trace().note("resume " + id());
             stopped.resume();
- if (remote != null) { remote.resume(); }
+            if (remote != null) {
+                remote.resume();
+            }
             Endpoint endpoint = cluster.network().endpoint(id());
             if (endpoint != null) {
                 endpoint.resumed();
@@ -536,7 +540,8 @@ final class SimulatedNode {
         return remote == null ? client() : remote.calls;
     }
 
-    @Nullable SimulatedClient remote() {
+    @Nullable
+    SimulatedClient remote() {
         return remote;
     }
 

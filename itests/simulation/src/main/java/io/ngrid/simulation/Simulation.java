@@ -144,7 +144,7 @@ public final class Simulation {
                 options.components(),
                 listener);
         cluster.limits = plan.limits();
- cluster.hasClients = plan.hasClients();
+        cluster.hasClients = plan.hasClients();
         cluster.powerIsSteady = plan.isPowerSteady();
         cluster.mayLoseWrites = plan.durability() == Durability.OS && !plan.isPowerSteady();
         cluster.template()
@@ -223,8 +223,10 @@ public final class Simulation {
         if (DamageSimulation.isDamageSeed(seed)) {
             return DamageSimulation.run(seed, options.components(), listener);
         }
-        if (ClientSimulation.isClientSeed(seed)) { return ClientSimulation.run(seed, options.components(), listener); }
- if (LoadPlan.isLoadSeed(seed)) {
+        if (ClientSimulation.isClientSeed(seed)) {
+            return ClientSimulation.run(seed, options.components(), listener);
+        }
+        if (LoadPlan.isLoadSeed(seed)) {
             return LoadSimulation.run(LoadPlan.of(seed), options.components(), listener);
         }
         Plan plan = Plan.of(seed, options);
@@ -393,7 +395,7 @@ public final class Simulation {
             fair.checkWithoutFaults(drainer());
         }
         checkClients();
- drain();
+        drain();
         converge();
         faults.shortages.awaitNoneReported();
         if (coordination != null) {
@@ -419,7 +421,8 @@ public final class Simulation {
                 // A session that has expired during the faults fails its next write.
                 cluster.monitor()
                         .require(
-                                !write.isCompletedExceptionally() || write.exceptionNow() instanceof SessionExpiredException,
+                                !write.isCompletedExceptionally()
+                                        || write.exceptionNow() instanceof SessionExpiredException,
                                 "[K3]",
                                 () -> client + " cannot write after all faults: " + write.exceptionNow());
             }

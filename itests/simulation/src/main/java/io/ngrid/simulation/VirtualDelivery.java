@@ -83,7 +83,9 @@ final class VirtualDelivery extends Element {
     }
 
     QueueTraits traits() {
-        return isWrapped ? QueueTraits.UNKNOWN : DeliveryPredictions.traits(client.catalog(), client.state(), ref, attempt);
+        return isWrapped
+                ? QueueTraits.UNKNOWN
+                : DeliveryPredictions.traits(client.catalog(), client.state(), ref, attempt);
     }
 
     Growth growth(List<DeliveryId> batch, int keyBacklog, long waitNanos) {

@@ -117,7 +117,8 @@ final class VirtualSocket implements Dialer.Connection, RelaySocket {
 
     private void transferUp(RelayConnection connection) {
         if (isReadWanted && !up.isEmpty()) {
-            ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(upBytes, random.nextInt(8) == 0 ? 1 + random.nextInt(64) : BUFFER_BYTES));
+            ByteBuffer chunk = ByteBuffer.allocate(
+                    (int) Math.min(upBytes, random.nextInt(8) == 0 ? 1 + random.nextInt(64) : BUFFER_BYTES));
             while (chunk.hasRemaining()) {
                 ByteBuffer first = up.element();
                 chunk.put(take(first, chunk.remaining()));

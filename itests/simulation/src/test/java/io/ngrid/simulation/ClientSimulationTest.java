@@ -20,7 +20,8 @@ class ClientSimulationTest {
     @Test
     @Tag("proof")
     void seedsWithClientsPass() {
-        LongStream.rangeClosed(FIRST + 1, FIRST + 72).forEach(seed -> assertPasses(Simulation.run(seed, Options.any(), null)));
+        LongStream.rangeClosed(FIRST + 1, FIRST + 72)
+                .forEach(seed -> assertPasses(Simulation.run(seed, Options.any(), null)));
     }
 
     @Test
@@ -30,6 +31,8 @@ class ClientSimulationTest {
     }
 
     private static void assertPasses(Simulation.Outcome outcome) {
-        assertThat(outcome.rule()).as("seed %d: %s", outcome.seed(), outcome.message()).isNull();
+        assertThat(outcome.rule())
+                .as("seed %d: %s", outcome.seed(), outcome.message())
+                .isNull();
     }
 }

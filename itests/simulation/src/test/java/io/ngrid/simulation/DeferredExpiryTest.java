@@ -21,7 +21,9 @@ class DeferredExpiryTest {
         cluster.time().runUntil(cluster.node(3)::isLeader, 20 * SECOND);
         GridClient client = cluster.node(3).client();
         cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("later", "bytes")), 10 * SECOND));
-        cluster.await(client.write(new QueueAction.OfferDelayed("later", Collections.nCopies(ELEMENTS, new byte[1]), 10 * SECOND), 10 * SECOND));
+        cluster.await(client.write(
+                new QueueAction.OfferDelayed("later", Collections.nCopies(ELEMENTS, new byte[1]), 10 * SECOND),
+                10 * SECOND));
 
         cluster.time().runFor(11 * SECOND);
 

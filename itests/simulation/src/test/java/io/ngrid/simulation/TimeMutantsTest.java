@@ -36,7 +36,12 @@ class TimeMutantsTest {
     static List<MutationCase> mutants() {
         return MutationCase.selected(List.of(
                 new MutationCase(
-                        Mutant.of("69", "expiries deferred to the next entry keep their old deadline", "node/state/src/main/java/io/ngrid/node/state/ExpiryIndex.java", "return Math.max(now + 1, firstEffect);", "return firstEffect;"),
+                        Mutant.of(
+                                "69",
+                                "expiries deferred to the next entry keep their old deadline",
+                                "node/state/src/main/java/io/ngrid/node/state/ExpiryIndex.java",
+                                "return Math.max(now + 1, firstEffect);",
+                                "return firstEffect;"),
                         DeferredExpiryTest.class.getName() + "#idleLeaderEndsAllDelaysOfOneDeadline"),
                 new MutationCase(
                         Mutant.of(

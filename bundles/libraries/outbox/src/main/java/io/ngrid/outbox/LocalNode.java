@@ -44,7 +44,9 @@ final class LocalNode {
             return client.receiversOf(destination).stream();
         }
         return Names.isTopic(destination) && grid instanceof NGridNode node
-                ? node.queues().stream().filter(queue -> Names.unqualified(destination).equals(queue.deliveries().topic()))
+                ? node.queues().stream()
+                        .filter(queue -> Names.unqualified(destination)
+                                .equals(queue.deliveries().topic()))
                 : grid.queueSettings(destination).stream();
     }
 

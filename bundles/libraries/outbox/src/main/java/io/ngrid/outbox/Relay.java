@@ -182,7 +182,8 @@ final class Relay {
 
     /** Such a row would block its destination for good. A wrong guess only delays the row and its ordering key. */
     private boolean mayNeverFit(Row row) {
-        return LocalNode.receiversOf(grid, row.destination()).map(QueueSettings::deliveries)
+        return LocalNode.receiversOf(grid, row.destination())
+                .map(QueueSettings::deliveries)
                 .anyMatch(queue -> queue.capacityBytes() != null
                         && queue.capacityBytes() < (long) row.content().length + ELEMENT_OVERHEAD_BYTES);
     }

@@ -125,7 +125,7 @@ final class NodeParts implements ScheduledBackups.Host {
         client.declarations().start(management.auditTrail::audit, this::connectedNodes, timeoutNanos);
         engine.watch().onLocksChanged(state -> locks.changed(state.locks()));
         engine.onClientAudit(management.auditTrail::audit);
- engine.onCallback(client::enterCallbackThread);
+        engine.onCallback(client::enterCallbackThread);
     }
 
     /** Starts the engine and waits until its storage and port are open. */

@@ -17,6 +17,6 @@ public record ClientResponse(byte[] body) implements CallMessage {
      */
     public static boolean isLarge(Message message) {
         return (message instanceof ClientResponse response && response.body.length >= ClientRequest.LARGE_BYTES)
- || (message instanceof Relayed relayed && relayed.body().length >= ClientRequest.LARGE_BYTES);
+                || (message instanceof Relayed relayed && relayed.body().length >= ClientRequest.LARGE_BYTES);
     }
 }

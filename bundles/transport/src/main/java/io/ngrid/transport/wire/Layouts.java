@@ -200,7 +200,13 @@ final class Layouts {
                         (value, out) -> out.bytes(value.body()),
                         in -> new ClientResponse(in.bytes()),
                         value -> value.body().length + 16));
-        add(FrameType.RELAYED, Relayed.class, new SimpleLayout<>((value, out) -> out.bytes(value.body()), in -> new Relayed(in.bytes()), value -> value.body().length + 16));
+        add(
+                FrameType.RELAYED,
+                Relayed.class,
+                new SimpleLayout<>(
+                        (value, out) -> out.bytes(value.body()),
+                        in -> new Relayed(in.bytes()),
+                        value -> value.body().length + 16));
         add(
                 FrameType.MANAGEMENT,
                 ManagementMessage.class,

@@ -112,8 +112,8 @@ class FramesTest {
     void everyMessageHasALayout() {
         List<Class<?>> known = new ArrayList<>();
         new Messages(1).oneOfEach().forEach(message -> known.add(message.getClass()));
-        assertThat(known).containsExactlyInAnyOrderElementsOf(
-                Stream.of(Message.class.getPermittedSubclasses())
+        assertThat(known)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(Message.class.getPermittedSubclasses())
                         .flatMap(type -> type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.of(type))
                         .toList());
     }

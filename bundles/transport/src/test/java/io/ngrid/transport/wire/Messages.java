@@ -83,7 +83,8 @@ final class Messages {
                 new BodyResponse(
                         number(), number(), number(), number(), List.of(new BodyResponse.Body(number(), bytes()))),
                 new ClientRequest(bytes()),
-                new ClientResponse(bytes()), new Relayed(bytes()),
+                new ClientResponse(bytes()),
+                new Relayed(bytes()),
                 new ManagementMessage(bytes()),
                 new LearnerNotice(
                         new Member(node(), new StorageId(uuid())),

@@ -36,19 +36,97 @@ class ClientMutantsTest {
     }
 
     private static final List<Case> ALL = List.of(
-            of("K1a", 4, "a client may name any session", LEADER + "LeaderRequests", "return owner != null && !owner.equals(from);", "return false;"),
-            of("K2a", 4, "a client opens its session again", CLIENT + "session/SessionHandshake", "open ? new Request.Resume(session) : new Request.Open(session, 0)", "new Request.Open(session, 0)"),
-            of("K2b", 4, "an ended client stays in the queues of locks", STATE + "LockExecution", "if (lock.queue().nodes().contains(client)) {", "if (client.isEmpty()) {"),
-            of("K2c", 4, "the session of a disconnected client never expires", LEADER + "ClientSessions", "current.remove(client);", ""),
-            of("K3a", 4, "the relay hides a new link from its clients", RELAY + "Relay", "boolean isNewLink = next.link() != status.link();", "boolean isNewLink = status.leader() == null && lastNumber < 3;"),
-            of("K3b", 4, "a client stays with a silent relay", CLIENT + "remote/RelayLink", "if (silenceEnds - now <= 0) {", "silenceEnds = accepted ? now + PATIENCE_NANOS : silenceEnds; if (silenceEnds - now <= 0) {"),
-            of("K4a", 6, "the relay forwards without a window", RELAY + "ForwardWindow", "if (account.charge() + requests.cost() > limits.reserveBytes()) {", "if (requests.cost() < 0) {"),
-            of("K4b", 1, "large frames have no budget", RELAY + "LargeFrames", "return bytes >= limits.assemblyBytes();", "return false;"),
-            of("K4c", 4, "the leader keeps the wait lists of a client that has left", LEADER + "LeaderRequests", "wakes.disconnected(member);", "if (!member.isClient()) { wakes.disconnected(member); }"),
-            of("K4d", 8, "a client's results have no limit", LEADER + "ClientResults", "return limits.rememberedBytes() / (isFull() ? SCARCE_DIVISOR : 1);", "return Long.MAX_VALUE;"),
-            of("K5a", 3, "only the first part of a step is checked", RELAY + "Permissions", "for (Action part : step.steps()) {", "for (Action part : step.steps().subList(0, 1)) {"),
-            of("K5b", 4, "a denial hides an earlier attempt", CLIENT + "session/ClientProxy", "} else if (rejection.isFinal() && write.knownNotExecuted()) {", "} else if (rejection.isFinal()) {"),
-            of("K6a", 4, "a new relay is not told what the client follows", CLIENT + "remote/RemoteEngine", "if (isFirst || isOther) {", "if (isOther) {"));
+            of(
+                    "K1a",
+                    4,
+                    "a client may name any session",
+                    LEADER + "LeaderRequests",
+                    "return owner != null && !owner.equals(from);",
+                    "return false;"),
+            of(
+                    "K2a",
+                    4,
+                    "a client opens its session again",
+                    CLIENT + "session/SessionHandshake",
+                    "open ? new Request.Resume(session) : new Request.Open(session, 0)",
+                    "new Request.Open(session, 0)"),
+            of(
+                    "K2b",
+                    4,
+                    "an ended client stays in the queues of locks",
+                    STATE + "LockExecution",
+                    "if (lock.queue().nodes().contains(client)) {",
+                    "if (client.isEmpty()) {"),
+            of(
+                    "K2c",
+                    4,
+                    "the session of a disconnected client never expires",
+                    LEADER + "ClientSessions",
+                    "current.remove(client);",
+                    ""),
+            of(
+                    "K3a",
+                    4,
+                    "the relay hides a new link from its clients",
+                    RELAY + "Relay",
+                    "boolean isNewLink = next.link() != status.link();",
+                    "boolean isNewLink = status.leader() == null && lastNumber < 3;"),
+            of(
+                    "K3b",
+                    4,
+                    "a client stays with a silent relay",
+                    CLIENT + "remote/RelayLink",
+                    "if (silenceEnds - now <= 0) {",
+                    "silenceEnds = accepted ? now + PATIENCE_NANOS : silenceEnds; if (silenceEnds - now <= 0) {"),
+            of(
+                    "K4a",
+                    6,
+                    "the relay forwards without a window",
+                    RELAY + "ForwardWindow",
+                    "if (account.charge() + requests.cost() > limits.reserveBytes()) {",
+                    "if (requests.cost() < 0) {"),
+            of(
+                    "K4b",
+                    1,
+                    "large frames have no budget",
+                    RELAY + "LargeFrames",
+                    "return bytes >= limits.assemblyBytes();",
+                    "return false;"),
+            of(
+                    "K4c",
+                    4,
+                    "the leader keeps the wait lists of a client that has left",
+                    LEADER + "LeaderRequests",
+                    "wakes.disconnected(member);",
+                    "if (!member.isClient()) { wakes.disconnected(member); }"),
+            of(
+                    "K4d",
+                    8,
+                    "a client's results have no limit",
+                    LEADER + "ClientResults",
+                    "return limits.rememberedBytes() / (isFull() ? SCARCE_DIVISOR : 1);",
+                    "return Long.MAX_VALUE;"),
+            of(
+                    "K5a",
+                    3,
+                    "only the first part of a step is checked",
+                    RELAY + "Permissions",
+                    "for (Action part : step.steps()) {",
+                    "for (Action part : step.steps().subList(0, 1)) {"),
+            of(
+                    "K5b",
+                    4,
+                    "a denial hides an earlier attempt",
+                    CLIENT + "session/ClientProxy",
+                    "} else if (rejection.isFinal() && write.knownNotExecuted()) {",
+                    "} else if (rejection.isFinal()) {"),
+            of(
+                    "K6a",
+                    4,
+                    "a new relay is not told what the client follows",
+                    CLIENT + "remote/RemoteEngine",
+                    "if (isFirst || isOther) {",
+                    "if (isOther) {"));
 
     private static Case of(String number, int run, String name, String type, String original, String replacement) {
         return new Case(Mutant.of(number, name, type + ".java", original, replacement), run);
@@ -56,7 +134,10 @@ class ClientMutantsTest {
 
     static List<Case> selected() {
         List<String> wanted = List.of(System.getProperty("ngrid.mutants", "").split(",", -1));
-        return ALL.stream().filter(each -> wanted.contains("") || wanted.contains(each.mutant().number())).toList();
+        return ALL.stream()
+                .filter(each ->
+                        wanted.contains("") || wanted.contains(each.mutant().number()))
+                .toList();
     }
 
     @Test

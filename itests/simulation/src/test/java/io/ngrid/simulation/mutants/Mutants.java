@@ -58,7 +58,6 @@ public final class Mutants {
             Map.entry("66", 30L),
             Map.entry("67", 7L),
             Map.entry("68", 88L),
-            
             Map.entry("70", 80L),
             Map.entry("71", 244L),
             Map.entry("72", 88L),
@@ -497,7 +496,6 @@ public final class Mutants {
                             "ready.get(i)",
                             "after.readyFrom(after.head() < after.tail() ? after.head() : 0)")
                     .and(STATE + "queue/QueueState.java", "long head() {", "public long head() {"),
-            
             Mutant.of(
                     "70",
                     "elements expire after half of their time to live",

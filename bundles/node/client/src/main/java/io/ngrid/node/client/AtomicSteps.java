@@ -229,9 +229,9 @@ public final class AtomicSteps {
                     "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);
         }
         SplitParts split = split(parts);
- split.names.forEach(client.selectors()::opened);
- return split;
- }
+        split.names.forEach(client.selectors()::opened);
+        return split;
+    }
 
     private SplitParts split(List<? extends AtomicPart> parts) {
         SplitParts split = new SplitParts(parts);

@@ -69,8 +69,10 @@ public final class CatalogClient {
             throw new ConfigurationException("queue " + existing.name() + " subscribes to topic " + from.topic()
                     + ", so it cannot be a subscription of topic " + to.topic() + ": choose another name");
         }
-        if (from.topic() == null && (client.remote() != null || recorded(false, existing.name()).used())) {
-            throw new ConfigurationException("queue " + existing.name() + (client.remote() != null ? " exists" : " has held elements") + ", and subscribes to no"
+        if (from.topic() == null
+                && (client.remote() != null || recorded(false, existing.name()).used())) {
+            throw new ConfigurationException("queue " + existing.name()
+                    + (client.remote() != null ? " exists" : " has held elements") + ", and subscribes to no"
                     + " topic: choose another name, or make it a subscription with ngrid:queue-set --topic "
                     + to.topic() + " " + existing.name());
         }
@@ -126,7 +128,9 @@ public final class CatalogClient {
     public List<QueueSettings> receiversOf(String destination) {
         var _ = recorded(false, destination);
         CatalogView catalog = client.catalog();
-        return (Names.isTopic(destination) ? catalog.subscriptionsOf(destination).stream() : Stream.ofNullable(catalog.queue(destination)))
+        return (Names.isTopic(destination)
+                        ? catalog.subscriptionsOf(destination).stream()
+                        : Stream.ofNullable(catalog.queue(destination)))
                 .map(QueueProfile::settings)
                 .toList();
     }

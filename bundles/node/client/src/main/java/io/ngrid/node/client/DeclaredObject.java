@@ -145,7 +145,10 @@ sealed interface DeclaredObject {
         @Override
         public SettingsDiff differences(List<String> keys, CatalogView state) {
             return SettingsDiff.ofValues(
-                    Settings.MAP, keys, settings, Objects.requireNonNull(state.map(name())).settings());
+                    Settings.MAP,
+                    keys,
+                    settings,
+                    Objects.requireNonNull(state.map(name())).settings());
         }
     }
 }

@@ -158,13 +158,15 @@ public interface GridClient {
     CatalogView catalog();
 
     /** The source of the {@link #catalog} in a process without a replica; null on a node. */
-    @Nullable RemoteViews remote();
+    @Nullable
+    RemoteViews remote();
 
     /**
      * The state that this node has applied; null before there is one, and always in a client. The cluster may be ahead of it. Code that
      * clients share may use it only for predictions.
      */
-    @Nullable GridState state();
+    @Nullable
+    GridState state();
 
     /** Reports changes of {@link #state}. Always returns the same object. */
     StateWatch stateWatch();

@@ -47,7 +47,7 @@ final class LazyCreation {
         this.names = List.of(classes.lookup.name());
         this.timeoutNanos = timeoutNanos;
         client.selectors().check(create);
- client.selectors().opened(classes.lookup.name());
+        client.selectors().opened(classes.lookup.name());
     }
 
     /** The feature level of a map's keys, or {@link GridClient#UNKNOWN} before the first operation has been sent. */
@@ -100,7 +100,7 @@ final class LazyCreation {
 
     private synchronized boolean isCreatedLocally() {
         if (attempt == null && isCompleteLocally()) {
- warnOfOtherSettings();
+            warnOfOtherSettings();
             created = true;
         }
         return created;
@@ -241,7 +241,7 @@ final class LazyCreation {
     }
 
     private void declare() {
- warnOfOtherSettings();
+        warnOfOtherSettings();
         whenComplete(client.declarations().send(classes.lookup), (sent, error) -> {
             if (error == null) {
                 end(null);
@@ -261,7 +261,7 @@ final class LazyCreation {
         } else {
             reportedKeyLevel = response.result() instanceof Result.MapCreated map ? map.keyLevel() : 0;
             client.selectors().executed(create);
- whenFollowed(this::declare);
+            whenFollowed(this::declare);
         }
     }
 

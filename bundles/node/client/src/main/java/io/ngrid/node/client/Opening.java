@@ -33,7 +33,10 @@ public final class Opening {
             QueueProfile existing = catalog.queue(create.settings().name());
             return existing == null ? action : of(action, existing.settings());
         }
-        return action instanceof CatalogAction.CreateMap create && catalog.map(create.settings().name()) != null ? of(action, null) : action;
+        return action instanceof CatalogAction.CreateMap create
+                        && catalog.map(create.settings().name()) != null
+                ? of(action, null)
+                : action;
     }
 
     /** Whether a creation has a value that an existing object would adopt. */

@@ -69,7 +69,7 @@ public final class PublicationSelectors {
      */
     public Action apply(Action action) {
         CatalogView catalog = client.catalog();
- return catalog.hasSubscriptions() ? new Exclusions(this, catalog).addTo(action) : action;
+        return catalog.hasSubscriptions() ? new Exclusions(this, catalog).addTo(action) : action;
     }
 
     /** An earlier release or a restore may have stored an invalid selector. It excludes nothing, so that it neither stops publishers nor loses elements. */
@@ -209,7 +209,8 @@ public final class PublicationSelectors {
         long lagNanos = Math.min(timeoutNanos / 2, MAX_LAG_NANOS);
         try {
             var _ = client.readIndex(timeoutNanos)
-                    .thenCompose(read -> whenKnown(read.index(), wanted, lagNanos).handle((_, lagging) -> lagging == null))
+                    .thenCompose(
+                            read -> whenKnown(read.index(), wanted, lagNanos).handle((_, lagging) -> lagging == null))
                     .whenComplete((current, error) -> end(started, error));
         } catch (RuntimeException | Error e) {
             end(started, e);

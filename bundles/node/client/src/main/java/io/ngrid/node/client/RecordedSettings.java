@@ -71,7 +71,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
                 }
                 long index = Math.min(firstIndex, read.index());
                 CatalogView catalog = client.catalog();
- RecordedSettings found = in(catalog);
+                RecordedSettings found = in(catalog);
                 if (read.isUnknownName()) {
                     result.complete(in(GridState.EMPTY));
                 } else if (catalog.indexOf(isMap, name) >= index && found.exists()) {
@@ -91,7 +91,8 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
             RemoteViews remote = client.remote();
             return remote == null
                     ? read
-                    : read.thenCompose(answer -> remote.follow(isMap, name, answer.index(), timeoutNanos).thenApply(_ -> answer));
+                    : read.thenCompose(answer -> remote.follow(isMap, name, answer.index(), timeoutNanos)
+                            .thenApply(_ -> answer));
         }
 
         private RecordedSettings in(CatalogView catalog) {
@@ -117,7 +118,7 @@ record RecordedSettings(String kind, String name, List<String> codecs, List<List
     }
 
     private static RecordedSettings of(QueueProfile queue, boolean used) {
- QueueSettings settings = queue.settings();
+        QueueSettings settings = queue.settings();
         return new RecordedSettings(
                 queue.isTopic() ? "topic" : "queue",
                 queue.isTopic() ? Names.unqualified(settings.name()) : settings.name(),

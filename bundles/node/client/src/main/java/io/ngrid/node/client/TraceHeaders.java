@@ -93,17 +93,24 @@ final class TraceHeaders {
     private static boolean fits(Action action, CatalogView catalog) {
         return Payloads.size(action) <= Payloads.MAX_BYTES
                 && (catalog instanceof GridState state
-                        ? WriteCost.of(state, action).bytes() <= DistributedTopic.MAX_FAN_OUT_BYTES && fitsCapacities(action, state)
+                        ? WriteCost.of(state, action).bytes() <= DistributedTopic.MAX_FAN_OUT_BYTES
+                                && fitsCapacities(action, state)
                         : fitsEverywhere(action, catalog));
     }
 
     /** Without a replica, each publication counts for all subscriptions of its topic, and none as a duplicate. */
     private static boolean fitsEverywhere(Action action, CatalogView catalog) {
         Map<QueueSettings, Long> bytes = new HashMap<>();
-        offers(action).forEach(offer -> Stream.concat(Stream.ofNullable(catalog.queue(offer.queue())), catalog.subscriptionsOf(offer.queue()).stream())
-                .forEach(queue -> bytes.merge(queue.settings(), offer.bytes(), Long::sum)));
+        offers(action)
+                .forEach(offer -> Stream.concat(
+                                Stream.ofNullable(catalog.queue(offer.queue())),
+                                catalog.subscriptionsOf(offer.queue()).stream())
+                        .forEach(queue -> bytes.merge(queue.settings(), offer.bytes(), Long::sum)));
         return bytes.values().stream().mapToLong(Long::longValue).sum() <= DistributedTopic.MAX_FAN_OUT_BYTES
-                && bytes.entrySet().stream().allMatch(queue -> queue.getValue() <= Objects.requireNonNullElse(queue.getKey().deliveries().capacityBytes(), Long.MAX_VALUE));
+                && bytes.entrySet().stream()
+                        .allMatch(queue -> queue.getValue()
+                                <= Objects.requireNonNullElse(
+                                        queue.getKey().deliveries().capacityBytes(), Long.MAX_VALUE));
     }
 
     private static boolean fitsCapacities(Action action, GridState state) {

@@ -25,7 +25,9 @@ public sealed interface Query {
                     BrowseAfter _,
                     Paused _,
                     QueueInfo _,
-                    StackTrace _, Remembers _, Sequences _ -> false;
+                    StackTrace _,
+                    Remembers _,
+                    Sequences _ -> false;
             case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _ -> true;
         };
     }

@@ -43,8 +43,10 @@ public final class SettingsCodec {
 
     /** Omits the settings that a release with this feature level cannot read. */
     public static <S> S knownAt(int level, SettingsTable<S> table, S settings) {
-        if (level >= FeatureLevel.LATEST) { return settings; }
- S known = settings;
+        if (level >= FeatureLevel.LATEST) {
+            return settings;
+        }
+        S known = settings;
         for (Setting<S, ?> setting : table.optional()) {
             known = setting.level(settings) > level ? setting.with(known, null) : known;
         }

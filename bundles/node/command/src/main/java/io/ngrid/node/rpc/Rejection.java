@@ -34,7 +34,8 @@ public record Rejection(RejectReason reason, String message) {
             case Request.Write write -> List.of(toResponse(write.session(), write.sequence()));
             case Request.Batch batch ->
                 IntStream.range(0, batch.operations())
-                        .mapToObj(i -> toResponse(batch.session(), batch.command().first() + i))
+                        .mapToObj(
+                                i -> toResponse(batch.session(), batch.command().first() + i))
                         .toList();
             case Request.Read read -> List.of(new Response.NotAnswered(read.read(), reason, message));
             case Request.Open _, Request.Resume _, Request.Close _, Request.Interest _, Request.Decline _ -> List.of();

@@ -48,7 +48,8 @@ public final class RelayCodec {
             case RelayMessage.Attach(long route, Member client, long connection, int level) -> {
                 writeHeader(out, ATTACH, route);
                 SettingsCodec.write(out, client);
-                out.varint(connection); out.varint(level);
+                out.varint(connection);
+                out.varint(level);
             }
             case RelayMessage.Detach(long route) -> writeHeader(out, DETACH, route);
             case RelayMessage.Dismiss(long route, String reason) -> {
@@ -79,7 +80,8 @@ public final class RelayCodec {
         int code = in.u8();
         return switch (code) {
             case RESET -> new RelayMessage.Reset();
-            case ATTACH -> new RelayMessage.Attach(in.varint(), SettingsCodec.readMember(in), in.varint(), in.integer());
+            case ATTACH ->
+                new RelayMessage.Attach(in.varint(), SettingsCodec.readMember(in), in.varint(), in.integer());
             case REQUESTS -> new RelayMessage.Requests(in.varint(), in.bytes());
             case TAKEN -> new RelayMessage.Taken(in.varint(), in.varint());
             case DETACH -> new RelayMessage.Detach(in.varint());

@@ -254,9 +254,9 @@ public final class Samples {
 
     public Query query() {
         return switch (random.nextInt(20)) {
- case 19 -> new Query.Sequences(text(), number());
- case 18 -> new Query.Remembers(text(), new UUID(number(), number()));
- case 17 -> new Query.Head(text());
+            case 19 -> new Query.Sequences(text(), number());
+            case 18 -> new Query.Remembers(text(), new UUID(number(), number()));
+            case 17 -> new Query.Head(text());
             case 16 -> new Query.SmallMap(text());
             case 15 -> new Query.StackTrace(text(), number());
             case 14 -> new Query.Delayed(text(), random.nextBoolean(), number(), random.nextInt());

@@ -84,7 +84,7 @@ final class MemoryRecovery {
             store = null;
         }
         node.link().recover();
- node.relays.recover();
+        node.relays.recover();
     }
 
     private static void close(Runnable step, Consumer<Throwable> fatal) {

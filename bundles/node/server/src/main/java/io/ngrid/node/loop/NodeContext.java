@@ -103,7 +103,7 @@ final class NodeContext implements ProxyLink.Host {
                 connections,
                 now());
         membership = new MembershipController(config, configuredPeers, connections, peers, learners::reports, now());
- relays = new RelayTraffic(this, dependencies.limits());
+        relays = new RelayTraffic(this, dependencies.limits());
     }
 
     /** Opens the storage, and creates the client proxy, whose session depends on the storage's start counter. */

@@ -198,7 +198,7 @@ public final class NodeEngine implements EventLoopClient.Inbox {
     public boolean retire() {
         return loop.execute(() -> {
             node.relays.relay.retire("node " + node.config.nodeId() + " is closing");
- node.transfers.beginShutdown(node.group(), node.now());
+            node.transfers.beginShutdown(node.group(), node.now());
             if (storageOpened) {
                 node.learners.close();
             } else {
@@ -285,19 +285,21 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         }
         tickIfDue(proxy, now);
         next = Math.min(next, link.tick());
- if (status() != null) { node.relays.beginTurn(link); }
+        if (status() != null) {
+            node.relays.beginTurn(link);
+        }
         for (int i = 0; i < MAX_LOCAL_ROUNDS && (i == 0 || hasLocalWork()); i++) {
             // The receive that an offer wakes on this node joins the offer's batch, and so its fsync [S5].
             for (int step = 0; step < WAKE_STEPS && (step == 0 || hasLocalWork()); step++) {
- link.drain();
- node.relays.drain();
+                link.drain();
+                node.relays.drain();
             }
             if (group != null) {
                 group.endTurn(now);
             }
         }
         link.flush();
- next = Math.min(next, node.relays.endTurn(now, BACKPRESSURE_RETRY_NANOS));
+        next = Math.min(next, node.relays.endTurn(now, BACKPRESSURE_RETRY_NANOS));
         removedPeers.tick(identity.removed(), supervisor.leader(), now);
         departedPeers.tick(identity.voters(), now);
         next = Math.min(next, proxy.nextTickNanos());
@@ -488,7 +490,8 @@ public final class NodeEngine implements EventLoopClient.Inbox {
 
     /** Sets the receiver of the administrative calls of clients. It runs on the callback lane. */
     public void onClientAudit(Audit.Sink sink) {
-        node.relays.audit = (actor, action, target, succeeded, result) -> callback.execute(() -> sink.audit(actor, action, target, succeeded, result));
+        node.relays.audit = (actor, action, target, succeeded, result) ->
+                callback.execute(() -> sink.audit(actor, action, target, succeeded, result));
     }
 
     /** Sets the receiver of management messages. It runs on the event loop and must not block. */

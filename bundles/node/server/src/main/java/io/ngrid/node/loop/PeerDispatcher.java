@@ -149,7 +149,7 @@ final class PeerDispatcher implements TransportListener {
         node.status.disconnected(peer.node(), node.now());
         node.membership.onConnectionChange(peer, node.now());
         node.link().disconnected(peer);
- node.relays.disconnected(peer);
+        node.relays.disconnected(peer);
         supervisor.formation.handle(new FormationEvent.Disconnected(peer));
         if (node.group() != null) {
             node.group().disconnected(peer, node.now());
@@ -207,7 +207,8 @@ final class PeerDispatcher implements TransportListener {
                 decoder.decode(from, response.body(), ClientCodec::decodeResponses, now)
                         .ifPresent(responses -> responses.forEach(link::handleResponse));
             case Relayed relayed ->
-                decoder.decode(from, relayed.body(), RelayCodec::decode, now).ifPresent(all -> all.forEach(each -> node.relays.received(from, each)));
+                decoder.decode(from, relayed.body(), RelayCodec::decode, now)
+                        .ifPresent(all -> all.forEach(each -> node.relays.received(from, each)));
             case ReplicationRequest request
             when node.group() != null && supervisor.memoryGate.declines(request, node.group()) ->
                 node.learners.send(from, LearnerNotice.Kind.NEEDS_SNAPSHOT);

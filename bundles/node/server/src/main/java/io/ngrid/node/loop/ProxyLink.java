@@ -105,7 +105,8 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     }
 
     /** The leader if it is this node or is connected. */
-    @Nullable NodeId leader() {
+    @Nullable
+    NodeId leader() {
         return leader;
     }
 
@@ -136,7 +137,7 @@ final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
                 proxy.onLeadershipLost();
             }
             changes++;
- leader = reachable;
+            leader = reachable;
             epoch = newEpoch;
             generation = newGeneration;
             unavailableReason = reason;

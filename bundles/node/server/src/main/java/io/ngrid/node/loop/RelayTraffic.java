@@ -57,7 +57,9 @@ final class RelayTraffic implements Relay.Host {
     /** The state from which views are made; null if this node's may be wrong or no longer advances. */
     private @Nullable GridState trustedState() {
         NodeStatus status = node.published.status();
-        return status == null || !StatusBuilder.isInService(status.state()) || node.published.distrustReason().isPresent()
+        return status == null
+                        || !StatusBuilder.isInService(status.state())
+                        || node.published.distrustReason().isPresent()
                 ? null
                 : node.published.state();
     }
@@ -78,7 +80,13 @@ final class RelayTraffic implements Relay.Host {
         LocalIdentity identity = node.identity.get();
         ClusterId cluster = identity.cluster();
         relay.update(new ClientFrame.Status(
-                link, leader, canServe, canServe ? "" : reason(status), level, cluster == null ? null : cluster.value(), identity.provisional()));
+                link,
+                leader,
+                canServe,
+                canServe ? "" : reason(status),
+                level,
+                cluster == null ? null : cluster.value(),
+                identity.provisional()));
         relay.forward(state);
     }
 

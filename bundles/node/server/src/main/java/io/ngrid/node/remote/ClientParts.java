@@ -50,7 +50,8 @@ final class ClientParts implements RemoteEngine.Host {
     ClientParts(String user, Dialer dialer, Duration operationTimeout) {
         timeoutNanos = operationTimeout.toNanos();
         SizeLimits limits = SizeLimits.DEFAULT;
-        engine = new RemoteEngine(user, dialer, limits, FlowLimits.ofClient(operationTimeout, limits), new SecureRandom(), this);
+        engine = new RemoteEngine(
+                user, dialer, limits, FlowLimits.ofClient(operationTimeout, limits), new SecureRandom(), this);
         NodeId name = engine.self().node();
         LeaseClock leaseClock = new LeaseClock();
         callbacks = new CallbackExecutor("ngrid-" + name + "-callback");
@@ -58,7 +59,8 @@ final class ClientParts implements RemoteEngine.Host {
         client = new EventLoopClient(name, engine, System::nanoTime, leaseClock, callbacks);
         locks = new NodeLocks(name, client, timeoutNanos, listenerThreads, leaseClock);
         ThreadLanes lanes = new ThreadLanes(name);
-        completions = lanes.start("completion", _ -> Long.MAX_VALUE, e -> LOG.error("a call could not be completed", Printable.trace(e)));
+        completions = lanes.start(
+                "completion", _ -> Long.MAX_VALUE, e -> LOG.error("a call could not be completed", Printable.trace(e)));
         completions.execute(client::enterCallbackThread);
         try {
             loop = lanes.start("loop", now -> started ? engine.tick(now) : Long.MAX_VALUE, this::failed);
@@ -76,7 +78,10 @@ final class ClientParts implements RemoteEngine.Host {
 
     private void failed(Throwable failure) {
         engine.recover();
-        LOG.error("client={}: its event loop has failed, so it connects again", engine.self().node(), Printable.trace(failure));
+        LOG.error(
+                "client={}: its event loop has failed, so it connects again",
+                engine.self().node(),
+                Printable.trace(failure));
     }
 
     /** Stops the workers and singletons while calls still work, so that their elements and locks pass on immediately. */
@@ -86,7 +91,8 @@ final class ClientParts implements RemoteEngine.Host {
         locks.close();
         CountDownLatch retired = new CountDownLatch(1);
         var _ = engine.retire().thenRun(retired::countDown);
-        var _ = Uninterruptibly.until(System.nanoTime() + CLOSE_NANOS, nanos -> retired.await(nanos, TimeUnit.NANOSECONDS));
+        var _ = Uninterruptibly.until(
+                System.nanoTime() + CLOSE_NANOS, nanos -> retired.await(nanos, TimeUnit.NANOSECONDS));
         engine.close();
         loop.stop();
         completions.stop();

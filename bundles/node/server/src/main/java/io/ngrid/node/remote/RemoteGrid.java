@@ -82,7 +82,8 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
                 Thread.currentThread().interrupt();
                 throw new NoQuorumException("not executed: interrupted while connecting; " + reason, e);
             }
-            throw new NoQuorumException("not executed: no node has served the client within " + Printable.duration(connectTimeout) + "; " + reason);
+            throw new NoQuorumException("not executed: no node has served the client within "
+                    + Printable.duration(connectTimeout) + "; " + reason);
         }
     }
 
@@ -167,7 +168,8 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
     }
 
     @Override
-    public SingletonRegistration singleton(String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton) {
+    public SingletonRegistration singleton(
+            String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton) {
         return locks.singleton(name, lease, shutdownGrace, singleton);
     }
 

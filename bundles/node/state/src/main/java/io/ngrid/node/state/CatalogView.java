@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 public interface CatalogView {
     /** A queue, or a topic by its qualified name; null if it is not known to exist. */
-    @Nullable QueueProfile queue(String name);
+    @Nullable
+    QueueProfile queue(String name);
 
-    @Nullable MapProfile map(String name);
+    @Nullable
+    MapProfile map(String name);
 
     /** The queue whose codec and classes apply to a queue: its source if it holds dead letters, and otherwise itself. */
-    @Nullable QueueProfile ownerOf(String queue);
+    @Nullable
+    QueueProfile ownerOf(String queue);
 
     /** Whether any element was ever stored in the {@linkplain #ownerOf owner} of a queue, or in its dead-letter queue. */
     boolean isUsed(String queue);

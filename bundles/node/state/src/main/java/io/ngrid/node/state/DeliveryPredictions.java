@@ -30,7 +30,9 @@ public final class DeliveryPredictions {
                 queue.hasConcurrentKeys(),
                 queue.deliversAloneAfter(attempt - 1),
                 queue.maxDeliveries() > 0 && attempt >= queue.maxDeliveries(),
-                replica == null || local == null ? catalog.hasBacklog(id.queue()) : hasBacklog(replica, local, id, attempt),
+                replica == null || local == null
+                        ? catalog.hasBacklog(id.queue())
+                        : hasBacklog(replica, local, id, attempt),
                 limit == LimitedPrefetch.Limit.NONE && !queue.usesPriorities() && queue.maxDeliveries() != 1,
                 replica != null && ExpectedElements.ignoresAcks(replica, id.queue()));
     }

@@ -47,7 +47,7 @@ public final class ExpectedElements {
 
     /** Whether a queue is known to have {@code in.flight.max} [Q56]. */
     public static boolean limitsInFlight(CatalogView catalog, String name) {
- QueueProfile queue = catalog.queue(name);
+        QueueProfile queue = catalog.queue(name);
         return queue != null && Settings.IN_FLIGHT_MAX.isSet(queue.settings().deliveries());
     }
 

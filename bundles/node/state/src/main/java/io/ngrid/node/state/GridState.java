@@ -265,7 +265,6 @@ public record GridState(
         return queue.deadLetters() == null ? queue : Objects.requireNonNull(queue(queue.deadLetters()));
     }
 
-    
     @Override
     public List<ReadOnlyQueue> subscriptionsOf(String topic) {
         return Subscriptions.lookUp(subscriptions.names(topic), this::queue);
@@ -292,7 +291,10 @@ public record GridState(
     @Override
     public boolean isUsed(String name) {
         ReadOnlyQueue owner = ownerOf(name);
-        return owner != null && (owner.offered() > 0 || owner.totalSize() > 0 || deadLettersOf(owner).totalSize() > 0);
+        return owner != null
+                && (owner.offered() > 0
+                        || owner.totalSize() > 0
+                        || deadLettersOf(owner).totalSize() > 0);
     }
 
     @Override

@@ -149,7 +149,8 @@ final class LockExecution {
                 if (!lock.isReleased()) {
                     execution.store(locks.with(name, left));
                 } else {
-                    execution.store(left.queue().isEmpty() ? locks.without(name) : locks.with(name, left.releasedAt(now)));
+                    execution.store(
+                            left.queue().isEmpty() ? locks.without(name) : locks.with(name, left.releasedAt(now)));
                 }
             }
         });

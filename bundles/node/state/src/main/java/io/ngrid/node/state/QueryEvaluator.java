@@ -91,9 +91,14 @@ final class QueryEvaluator {
             case Query.StackTrace _ -> new Answer.Value(null, 0); // PendingReasons adds it
 
             case Query.Remembers remembers -> new Answer.Count(Deduplication.remembers(queue, remembers.key()) ? 1 : 0);
-            case Query.Sequences page -> page.offset() < 0
-                    ? invalid("an offset of " + page.offset())
-                    : Query.Sequences.answer(queue.created(), queue.isBlocked() ? List.of() : queue.inDeliveryOrder(page.offset(), Query.Sequences.PAGE));
+            case Query.Sequences page ->
+                page.offset() < 0
+                        ? invalid("an offset of " + page.offset())
+                        : Query.Sequences.answer(
+                                queue.created(),
+                                queue.isBlocked()
+                                        ? List.of()
+                                        : queue.inDeliveryOrder(page.offset(), Query.Sequences.PAGE));
             case Query.Paused _ -> new Answer.Count(queue.isPaused() ? 1 : 0);
             case Query.Deliveries _ -> DeliveryQueries.deliveries(state, queue);
             case Query.DeadLetters letters -> DeliveryQueries.letters(state, queue, letters);

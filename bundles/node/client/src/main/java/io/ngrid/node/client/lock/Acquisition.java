@@ -190,7 +190,7 @@ final class Acquisition {
                 return null;
             }
             unfollow = unfollow == null ? runtime.follow(action.lock()) : unfollow;
- long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
+            long remaining = Math.max(locked.remainingNanos(), FIRST_PAUSE_NANOS);
             runtime.waiters.await(
                     action.lock(),
                     lock -> !lock.equals(before) && isWorthTrying(request, lock),
@@ -279,7 +279,9 @@ final class Acquisition {
             }
             error.fillInStackTrace(); // show the caller's stack, not the event loop's
             uncertain |= error instanceof OutcomeUnknownException;
-            if (error instanceof NodeClosedException || error instanceof StorageFullException || error instanceof PermissionDeniedException) {
+            if (error instanceof NodeClosedException
+                    || error instanceof StorageFullException
+                    || error instanceof PermissionDeniedException) {
                 throw error;
             }
             throw new Outage(error);

@@ -54,7 +54,7 @@ public final class NodeLocks {
 
     /** Reports that locks have changed. A client reports only those that it follows. Does not block. */
     public void changed(Locks locks) {
- runtime.waiters.changed(locks);
+        runtime.waiters.changed(locks);
     }
 
     /**

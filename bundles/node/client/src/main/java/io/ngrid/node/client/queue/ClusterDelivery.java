@@ -161,7 +161,11 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public Standing standing() {
         Standing known = lease.standing(client.state(), id);
-        return known == Standing.HELD && client.remote() != null && client.catalog().pausedAfter(id.queue()) >= id.receipt() ? Standing.PAUSED : known;
+        return known == Standing.HELD
+                        && client.remote() != null
+                        && client.catalog().pausedAfter(id.queue()) >= id.receipt()
+                ? Standing.PAUSED
+                : known;
     }
 
     @Override
@@ -374,7 +378,7 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     /** A rejected dead letter would be ready again immediately and without limit, so it is returned with a backoff. */
     static DeliveryAction.Failing rejection(GridClient client, DeliveryRef id, int attempt, String reason) {
         QueueProfile queue = client.catalog().queue(id.queue());
- if (queue == null || queue.origin() == null) {
+        if (queue == null || queue.origin() == null) {
             return new DeliveryAction.Reject(id, reason);
         }
         Duration delay = RetryDelays.afterReturn(attempt, ThreadLocalRandom.current());

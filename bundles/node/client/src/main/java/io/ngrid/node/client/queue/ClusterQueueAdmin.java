@@ -69,7 +69,9 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
 
     @Override
     public QueueScan<E> scan() {
-        return client.remote() == null ? new ClusterScan<>(queue, client, calls, this::elements) : new RemoteScan<>(queue, client, calls, this::elements);
+        return client.remote() == null
+                ? new ClusterScan<>(queue, client, calls, this::elements)
+                : new RemoteScan<>(queue, client, calls, this::elements);
     }
 
     static LabelledScan scan(ClusterQueueAdmin<byte[]> admin, ElementLabels labels, IntPredicate wanted) {

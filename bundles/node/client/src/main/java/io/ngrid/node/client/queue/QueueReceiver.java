@@ -366,7 +366,7 @@ final class QueueReceiver<E> {
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */
     boolean isStrictlyOrdered() {
-        
+
         Result.Received received = lastReceived;
         GridState state = client.state();
         Query info = new Query.QueueInfo(queue);

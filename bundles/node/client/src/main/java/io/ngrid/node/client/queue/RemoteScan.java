@@ -37,7 +37,11 @@ final class RemoteScan<E> implements QueueScan<E> {
     private final Set<Long> skipped = new HashSet<>();
     private long created;
 
-    RemoteScan(String queue, GridClient client, ClusterCalls calls, Function<GridClient.ReadResult, List<QueueElement<E>>> elements) {
+    RemoteScan(
+            String queue,
+            GridClient client,
+            ClusterCalls calls,
+            Function<GridClient.ReadResult, List<QueueElement<E>>> elements) {
         this.queue = queue;
         this.client = client;
         this.calls = calls;
@@ -46,7 +50,9 @@ final class RemoteScan<E> implements QueueScan<E> {
 
     @Override
     public CompletableFuture<List<QueueElement<E>>> nextAsync(int max, Duration wait) {
-        Call call = new Call(ClusterScan.checkMax(max), System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, MAX_WAIT_NANOS));
+        Call call = new Call(
+                ClusterScan.checkMax(max),
+                System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, MAX_WAIT_NANOS));
         client.stateWatch().add(call);
         var _ = call.future.whenComplete((_, _) -> client.stateWatch().remove(call));
         return call.future;
@@ -96,7 +102,9 @@ final class RemoteScan<E> implements QueueScan<E> {
                 Answer.Value answer = Failures.expect(Answer.Value.class, result);
                 List<Long> page = Query.Sequences.in(answer);
                 boolean isLast = page.size() < Query.Sequences.PAGE;
-                List<Long> candidates = Stream.concat(earlier.stream(), unskipped(answer.version(), page, offset == 0 && isLast && !page.isEmpty()).stream())
+                List<Long> candidates = Stream.concat(
+                                earlier.stream(),
+                                unskipped(answer.version(), page, offset == 0 && isLast && !page.isEmpty()).stream())
                         .distinct()
                         .toList();
                 if (candidates.size() >= max || isLast) {
@@ -119,7 +127,9 @@ final class RemoteScan<E> implements QueueScan<E> {
                 if (!found.isEmpty()) {
                     callbacks.execute(() -> future.complete(found));
                 } else { // in a fair queue, the limits of their keys may hold back only the first candidates
-                    choose(queueCreated, view != null && view.isFair() ? candidates.subList(count, candidates.size()) : List.of());
+                    choose(
+                            queueCreated,
+                            view != null && view.isFair() ? candidates.subList(count, candidates.size()) : List.of());
                 }
             });
         }
@@ -137,17 +147,21 @@ final class RemoteScan<E> implements QueueScan<E> {
             if (future.isDone()) {
                 return;
             }
-            var _ = calls.readInternal(query).whenComplete((result, error) -> client.stateWatch().schedule(0, () -> {
-                try {
-                    if (error == null) {
-                        next.accept(result);
-                    } else {
-                        fail(error instanceof CompletionException && error.getCause() != null ? error.getCause() : error);
-                    }
-                } catch (RuntimeException | Error e) { // or the caller would wait forever
-                    fail(e);
-                }
-            }));
+            var _ = calls.readInternal(query)
+                    .whenComplete((result, error) -> client.stateWatch().schedule(0, () -> {
+                        try {
+                            if (error == null) {
+                                next.accept(result);
+                            } else {
+                                fail(
+                                        error instanceof CompletionException && error.getCause() != null
+                                                ? error.getCause()
+                                                : error);
+                            }
+                        } catch (RuntimeException | Error e) { // or the caller would wait forever
+                            fail(e);
+                        }
+                    }));
         }
 
         @Override

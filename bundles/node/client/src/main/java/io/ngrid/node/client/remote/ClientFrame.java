@@ -49,7 +49,15 @@ public sealed interface ClientFrame {
      * @param cluster null while the relay has none
      * @param isProvisional whether the cluster may still be dropped for another [M1]
      */
-    record Status(long link, @Nullable NodeId leader, boolean canServe, String reason, int level, @Nullable UUID cluster, boolean isProvisional) implements Down {}
+    record Status(
+            long link,
+            @Nullable NodeId leader,
+            boolean canServe,
+            String reason,
+            int level,
+            @Nullable UUID cluster,
+            boolean isProvisional)
+            implements Down {}
 
     /** Carries responses, as a body of {@link ClientCodec}. */
     record Results(byte[] body) implements Down {}

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param withSubscriptions the number of topics that have subscriptions
  */
-record FollowedCatalog(OrderedMap<String, ClientFrame.View> queues, OrderedMap<String, ClientFrame.View> maps, int withSubscriptions, long changedIndex)
+record FollowedCatalog(
+        OrderedMap<String, ClientFrame.View> queues,
+        OrderedMap<String, ClientFrame.View> maps,
+        int withSubscriptions,
+        long changedIndex)
         implements CatalogView {
     static final FollowedCatalog EMPTY = new FollowedCatalog(OrderedMap.empty(), OrderedMap.empty(), 0, 0);
 
@@ -25,7 +29,9 @@ record FollowedCatalog(OrderedMap<String, ClientFrame.View> queues, OrderedMap<S
         FollowedCatalog next = view.object().kind() == ObjectName.Kind.MAP
                 ? new FollowedCatalog(queues, isAbsent ? maps.remove(name) : maps.put(name, view), 0, 0)
                 : new FollowedCatalog(isAbsent ? queues.remove(name) : queues.put(name, view), maps, 0, 0);
-        int topics = withSubscriptions + Integer.signum(next.subscriptionsOf(name).size()) - Integer.signum(subscriptionsOf(name).size());
+        int topics = withSubscriptions
+                + Integer.signum(next.subscriptionsOf(name).size())
+                - Integer.signum(subscriptionsOf(name).size());
         List<Object> before = definition(view.object());
         boolean changed = !before.isEmpty() && !before.equals(next.definition(view.object()));
         return new FollowedCatalog(next.queues, next.maps, topics, changedIndex + (changed ? 1 : 0));
@@ -39,7 +45,9 @@ record FollowedCatalog(OrderedMap<String, ClientFrame.View> queues, OrderedMap<S
     private List<Object> definition(ObjectName object) {
         MapProfile map = object.kind() == ObjectName.Kind.MAP ? map(object.name()) : null;
         QueueProfile queue = object.kind() == ObjectName.Kind.QUEUE ? queue(object.name()) : null;
-        return map != null ? List.of(map.created(), map.settings()) : queue != null ? List.of(queue.created(), queue.settings()) : List.of();
+        return map != null
+                ? List.of(map.created(), map.settings())
+                : queue != null ? List.of(queue.created(), queue.settings()) : List.of();
     }
 
     private ObjectView.OfQueue ofQueue(String name) {
@@ -76,7 +84,8 @@ record FollowedCatalog(OrderedMap<String, ClientFrame.View> queues, OrderedMap<S
     @Override
     public List<ObjectView.Queue> subscriptionsWithSelectors(String topic) {
         return subscriptionsOf(topic).stream()
-                .filter(queue -> queue.settings().deliveries().filter() instanceof HeaderFilter filter && filter.selector().isPresent())
+                .filter(queue -> queue.settings().deliveries().filter() instanceof HeaderFilter filter
+                        && filter.selector().isPresent())
                 .toList();
     }
 

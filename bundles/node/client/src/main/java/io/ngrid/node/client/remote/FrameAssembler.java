@@ -24,7 +24,10 @@ public final class FrameAssembler {
         buffered += chunk.length;
         // The objects of a chunk take about 100 bytes, so a sender of single bytes must not get one for each.
         if (last != null && last.remaining() + chunk.length <= 1 << 10) {
-            chunks.add(ByteBuffer.allocate(last.remaining() + chunk.length).put(chunks.removeLast()).put(chunk).flip());
+            chunks.add(ByteBuffer.allocate(last.remaining() + chunk.length)
+                    .put(chunks.removeLast())
+                    .put(chunk)
+                    .flip());
         } else {
             chunks.add(ByteBuffer.wrap(chunk));
         }
@@ -39,7 +42,8 @@ public final class FrameAssembler {
         if (length == NO_LENGTH && buffered >= Integer.BYTES) {
             int announced = ByteBuffer.wrap(take(Integer.BYTES)).getInt();
             if (announced < 1 || announced > maxFrameBytes) {
-                throw new IllegalArgumentException("a frame of " + announced + " bytes; allowed: 1 to " + maxFrameBytes);
+                throw new IllegalArgumentException(
+                        "a frame of " + announced + " bytes; allowed: 1 to " + maxFrameBytes);
             }
             length = announced;
         }

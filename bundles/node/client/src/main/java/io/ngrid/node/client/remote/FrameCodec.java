@@ -110,7 +110,8 @@ public final class FrameCodec {
         return switch (code) {
             case CALLS -> new ClientFrame.Calls(in.varint(), in.bytes());
             case PING -> new ClientFrame.Ping();
-            case HELLO -> new ClientFrame.Hello(new Release(in.integer(), in.integer()), in.integer(), in.uuid(), in.varint());
+            case HELLO ->
+                new ClientFrame.Hello(new Release(in.integer(), in.integer()), in.integer(), in.uuid(), in.varint());
             case FOLLOW -> new ClientFrame.Follow(readName(in), in.varint());
             case UNFOLLOW -> new ClientFrame.Unfollow(readName(in));
             default -> throw new IllegalArgumentException("unknown code " + code + " of a client's frame");
@@ -128,7 +129,14 @@ public final class FrameCodec {
         return switch (code) {
             case RESULTS -> new ClientFrame.Results(in.bytes());
             case STATUS ->
-                new ClientFrame.Status(in.varint(), in.bool() ? readNode(in) : null, in.bool(), in.string(), in.integer(), in.bool() ? in.uuid() : null, in.bool());
+                new ClientFrame.Status(
+                        in.varint(),
+                        in.bool() ? readNode(in) : null,
+                        in.bool(),
+                        in.string(),
+                        in.integer(),
+                        in.bool() ? in.uuid() : null,
+                        in.bool());
             case VIEW -> new ClientFrame.View(readName(in), in.varint(), ViewCodec.read(in));
             case CLOSING -> new ClientFrame.Closing(in.string(), in.bool());
             default -> throw new IllegalArgumentException("unknown code " + code + " of a relay's frame");
@@ -144,7 +152,8 @@ public final class FrameCodec {
     }
 
     private static ObjectName readName(ByteReader in) {
-        ObjectName object = new ObjectName(in.constant("kind of object", ObjectName.Kind.values(), Enum::ordinal), in.string());
+        ObjectName object =
+                new ObjectName(in.constant("kind of object", ObjectName.Kind.values(), Enum::ordinal), in.string());
         if (object.name().length() > Names.MAX_LOCK_NAME) {
             throw new IllegalArgumentException("a name of " + object.name().length() + " characters");
         }

@@ -22,7 +22,13 @@ public sealed interface ObjectView {
      *
      * @param queue null for a topic that has only subscriptions
      */
-    record OfQueue(@Nullable Queue queue, @Nullable Queue owner, boolean used, long pausedAfter, boolean hasBacklog, List<Queue> subscriptions)
+    record OfQueue(
+            @Nullable Queue queue,
+            @Nullable Queue owner,
+            boolean used,
+            long pausedAfter,
+            boolean hasBacklog,
+            List<Queue> subscriptions)
             implements ObjectView {}
 
     record Queue(
@@ -48,7 +54,8 @@ public sealed interface ObjectView {
         }
     }
 
-    record OfMap(long created, MapSettings settings, int keyLevel, boolean hasEntries) implements ObjectView, MapProfile {}
+    record OfMap(long created, MapSettings settings, int keyLevel, boolean hasEntries)
+            implements ObjectView, MapProfile {}
 
     /** @param lock null while it is neither held nor awaited */
     record OfLock(@Nullable LockState lock) implements ObjectView {}
@@ -60,11 +67,17 @@ public sealed interface ObjectView {
             MapProfile map = state.map(name);
             return map == null
                     ? new Absent()
-                    : new OfMap(map.created(), SettingsCodec.knownAt(level, Settings.MAP, map.settings()), map.keyLevel(), map.hasEntries());
+                    : new OfMap(
+                            map.created(),
+                            SettingsCodec.knownAt(level, Settings.MAP, map.settings()),
+                            map.keyLevel(),
+                            map.hasEntries());
         }
         QueueProfile queue = state.queue(name);
         QueueProfile owner = state.ownerOf(name);
-        List<Queue> subscriptions = state.subscriptionsOf(name).stream().map(each -> Queue.of(each, level)).toList();
+        List<Queue> subscriptions = state.subscriptionsOf(name).stream()
+                .map(each -> Queue.of(each, level))
+                .toList();
         return queue == null && subscriptions.isEmpty()
                 ? new Absent()
                 : new OfQueue(

@@ -31,7 +31,8 @@ final class RelayLink {
     /** The client's side of the link. */
     interface Listener {
         /** Returns the reason why the client cannot use a relay with this status, or null. */
-        @Nullable String onStatus(ClientFrame.Status status, boolean isFirst);
+        @Nullable
+        String onStatus(ClientFrame.Status status, boolean isFirst);
 
         /** Gets results and views. */
         void onFrame(ClientFrame.Down frame);
@@ -60,7 +61,14 @@ final class RelayLink {
     private long dialNanos;
     private boolean closed;
 
-    RelayLink(Dialer dialer, Executor loop, LongSupplier clock, RandomGenerator random, UUID secret, int maxFrameBytes, Listener listener) {
+    RelayLink(
+            Dialer dialer,
+            Executor loop,
+            LongSupplier clock,
+            RandomGenerator random,
+            UUID secret,
+            int maxFrameBytes,
+            Listener listener) {
         this.dialer = dialer;
         this.addresses = dialer.addresses();
         this.loop = loop;
@@ -115,7 +123,8 @@ final class RelayLink {
         attempt.connection.close();
         current = null;
         failures.put(address(), new Failure(reason, isFinal));
-        boolean refused = failures.size() == Set.copyOf(addresses).size() && failures.values().stream().allMatch(Failure::isFinal);
+        boolean refused = failures.size() == Set.copyOf(addresses).size()
+                && failures.values().stream().allMatch(Failure::isFinal);
         long now = clock.getAsLong();
         // A relay that dismisses the client again and again must not be dialled in a tight loop.
         if (attempt.served && now - attempt.startNanos >= MAX_PAUSE_NANOS) {
@@ -128,7 +137,9 @@ final class RelayLink {
             long pause = refused ? REFUSED_PAUSE_NANOS : pauses.nextNanos();
             dialNanos += pause / 2 + random.nextLong(pause / 2);
         }
-        String all = failures.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue().reason).collect(Collectors.joining("; "));
+        String all = failures.entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue().reason)
+                .collect(Collectors.joining("; "));
         listener.onLost(all, refused);
     }
 
@@ -201,7 +212,8 @@ final class RelayLink {
             switch (frame) {
                 case ClientFrame.Results _, ClientFrame.View _ -> listener.onFrame(frame);
                 case ClientFrame.Status status -> onStatus(status);
-                case ClientFrame.Closing(String reason, boolean isFinal) -> fail(this, Printable.message(reason), isFinal);
+                case ClientFrame.Closing(String reason, boolean isFinal) ->
+                    fail(this, Printable.message(reason), isFinal);
             }
         }
 

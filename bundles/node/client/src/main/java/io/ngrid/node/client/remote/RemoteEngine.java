@@ -95,7 +95,8 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
     private boolean endingSession;
 
     /** @param random must be unpredictable, because it yields the client's secret */
-    public RemoteEngine(String user, Dialer dialer, SizeLimits limits, FlowLimits flow, RandomGenerator random, Host host) {
+    public RemoteEngine(
+            String user, Dialer dialer, SizeLimits limits, FlowLimits flow, RandomGenerator random, Host host) {
         this.host = host;
         this.limits = limits;
         this.random = random;
@@ -104,9 +105,12 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
         stateWatch = new StateWatch(self.node());
         completions = new CompletionQueue(host::complete);
         proxy = new ClientProxy(newUuid(), ClientProxy.CLIENT, limits, flow, new ProxyOut(), host.nanoTime());
-        link = new RelayLink(dialer, host::execute, host::nanoTime, random, secret, 2 * limits.frameBytes(), new LinkListener());
+        link = new RelayLink(
+                dialer, host::execute, host::nanoTime, random, secret, 2 * limits.frameBytes(), new LinkListener());
         requests = new Outbox(limits, this::sendCalls);
-        batches = new WriteBatcher(limits, request -> requests.send(() -> ClientCodec.encode(request), request instanceof Request.Read, () -> {}));
+        batches = new WriteBatcher(
+                limits,
+                request -> requests.send(() -> ClientCodec.encode(request), request instanceof Request.Read, () -> {}));
         followed = new Followed(link::send, completions::add, host::locksChanged);
     }
 
@@ -221,7 +225,10 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
         if (canServe && inOutage) {
             LOG.info("event=client_connected client={} address={}", self.node(), link.address());
         } else if (!canServe && !inOutage && connected.state() == Future.State.SUCCESS && !retired) {
-            LOG.warn("event=client_disconnected client={}: calls wait until a node serves it again. {}", self.node(), why);
+            LOG.warn(
+                    "event=client_disconnected client={}: calls wait until a node serves it again. {}",
+                    self.node(),
+                    why);
         }
         inOutage = !canServe && connected.isDone();
         if (canServe) {
@@ -238,7 +245,8 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
     private void onResponse(Response response) {
         long now = host.nanoTime();
         if (endingSession) {
-            if (response instanceof Response.SessionUnknown || (response instanceof Response.Executed executed && executed.sequence() == 0)) {
+            if (response instanceof Response.SessionUnknown
+                    || (response instanceof Response.Executed executed && executed.sequence() == 0)) {
                 finished.complete(null);
             }
             return;
@@ -246,14 +254,16 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
         if (response instanceof Response.Executed executed) {
             unsettled(executed.result(), 1, now);
         } else if (response instanceof Response.Results results) {
-            results.results().forEach(part -> unsettled(((Outcome.Executed) part.outcome()).result(), part.count(), now));
+            results.results()
+                    .forEach(part -> unsettled(((Outcome.Executed) part.outcome()).result(), part.count(), now));
         }
         proxy.onResponse(response, now);
     }
 
     /** An upper bound, since later writes settle results too. */
     private void unsettled(Result result, int count, long now) {
-        unsettledBytes += count * (Request.OVERHEAD_BYTES + ELEMENT_BYTES * result.elements().size() + ResultCodec.size(result));
+        unsettledBytes += count
+                * (Request.OVERHEAD_BYTES + ELEMENT_BYTES * result.elements().size() + ResultCodec.size(result));
         settleNanos = now + SETTLE_NANOS;
     }
 

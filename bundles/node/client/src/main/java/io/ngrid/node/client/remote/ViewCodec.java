@@ -83,7 +83,14 @@ final class ViewCodec {
 
     private static ObjectView.Queue readQueue(ByteReader in) {
         return new ObjectView.Queue(
-                in.varint(), SettingsCodec.readExtendedQueue(in), in.optionalString(), in.optionalString(), in.bool(), in.bool(), in.bool(), in.bool());
+                in.varint(),
+                SettingsCodec.readExtendedQueue(in),
+                in.optionalString(),
+                in.optionalString(),
+                in.bool(),
+                in.bool(),
+                in.bool(),
+                in.bool());
     }
 
     /** The holder's ID stays in the cluster, because it would let another client repeat the acquisition. */
@@ -97,6 +104,14 @@ final class ViewCodec {
     }
 
     private static LockState readLock(ByteReader in) {
-        return new LockState(in.varint(), new UUID(0, 0), "", "", in.varint(), in.varint(), in.bool(), new LockQueue(in.strings(), in.varint()));
+        return new LockState(
+                in.varint(),
+                new UUID(0, 0),
+                "",
+                "",
+                in.varint(),
+                in.varint(),
+                in.bool(),
+                new LockQueue(in.strings(), in.varint()));
     }
 }

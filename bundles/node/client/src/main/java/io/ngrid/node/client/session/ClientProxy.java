@@ -391,7 +391,9 @@ public final class ClientProxy {
         now = nowNanos;
         completer.expire(now);
         if (connection.canSend()) {
-            if (handshake.isRetryDue(now)) { sendHandshake(); }
+            if (handshake.isRetryDue(now)) {
+                sendHandshake();
+            }
             reads.tick(writes.window(), now);
         }
         flush();

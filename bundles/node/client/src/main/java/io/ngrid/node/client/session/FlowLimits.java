@@ -24,14 +24,12 @@ public record FlowLimits(long minWindowBytes, long maxWindowNanos, long backlogN
         return of(config.operationTimeout(), config.electionTimeout(), limits, limitsBacklog);
     }
 
-    private static FlowLimits of(Duration operationTimeout, Duration electionTimeout, SizeLimits limits, boolean limitsBacklog) {
+    private static FlowLimits of(
+            Duration operationTimeout, Duration electionTimeout, SizeLimits limits, boolean limitsBacklog) {
         long timeoutNanos = operationTimeout.toNanos();
         return new FlowLimits(
                 Math.min(ReplicationOptions.MIN_IN_FLIGHT_BYTES, limits.windowBytes()),
-                Math.min(
-                        AdaptiveWindow.MAX_TARGET_TIMEOUTS
-                                * electionTimeout.toNanos(),
-                        timeoutNanos / 3),
+                Math.min(AdaptiveWindow.MAX_TARGET_TIMEOUTS * electionTimeout.toNanos(), timeoutNanos / 3),
                 limitsBacklog ? timeoutNanos / 20 : 0);
     }
 }

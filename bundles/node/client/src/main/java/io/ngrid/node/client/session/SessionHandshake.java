@@ -52,7 +52,8 @@ final class SessionHandshake {
             out.accept(new Request.Open(session, start));
             return;
         }
-        // A new session for each slow commit would never open. The proxy learns of a lost request with the next leader change.
+        // A new session for each slow commit would never open. The proxy learns of a lost request with the next leader
+        // change.
         retries = false;
         used = true;
         out.accept(open ? new Request.Resume(session) : new Request.Open(session, 0));
@@ -72,13 +73,13 @@ final class SessionHandshake {
 
     void onRejected(Rejection rejection, long now) {
         lastRejection = rejection;
- retries = true;
+        retries = true;
         retryNanos = now + backoff.nextNanos();
     }
 
     void onNewSession() {
         open = false;
- used = false;
+        used = false;
         lastRejection = null;
     }
 

@@ -25,7 +25,14 @@ public final class ClusterTopic<E> extends TopicHandle<E> implements Distributed
     private final GridClient client;
     private final TemporaryQueues.Scope temporaries;
 
-    public ClusterTopic(TopicSettings settings, Codec<E> codec, NGridNode node, String bundle, GridClient client, CatalogClient catalog, TemporaryQueues.Scope temporaries) {
+    public ClusterTopic(
+            TopicSettings settings,
+            Codec<E> codec,
+            NGridNode node,
+            String bundle,
+            GridClient client,
+            CatalogClient catalog,
+            TemporaryQueues.Scope temporaries) {
         super(settings, codec, node, bundle, catalog);
         this.node = node;
         this.client = client;

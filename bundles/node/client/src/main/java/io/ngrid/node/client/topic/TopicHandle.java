@@ -94,7 +94,7 @@ public sealed class TopicHandle<E> implements SharedTopic<E> permits ClusterTopi
 
     private DistributedQueue<E> blockingOffers() {
         catalog.awaitSelectors();
- return offers;
+        return offers;
     }
 
     @Override

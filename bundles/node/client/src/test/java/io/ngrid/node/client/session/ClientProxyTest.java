@@ -429,7 +429,7 @@ class ClientProxyTest {
                                 case OVERLOADED -> OverloadedException.class;
                                 case CLOSED -> NodeClosedException.class;
                                 case STORAGE_FULL -> StorageFullException.class;
- case DENIED -> PermissionDeniedException.class;
+                                case DENIED -> PermissionDeniedException.class;
                             });
         }
     }

@@ -67,6 +67,4 @@ class CompletionQueueTest {
         assertThat(completed).containsExactly(2, 3, 4);
         assertThat(submitted).isEmpty();
     }
-
-    
 }

@@ -64,7 +64,7 @@ public final class ReplicatedGroup {
     private final GroupHost host;
     private final LeaderRequests.Out clients;
     private final GroupLanes lanes;
-    
+
     private final Checkpointer checkpointer;
     private final ApplyScheduler applier;
     private final ElementReader reader;
@@ -112,7 +112,7 @@ public final class ReplicatedGroup {
         this.log = store.log();
         this.host = host;
         this.clients = clients;
-        
+
         state = new GroupState(electionCore.view().epoch(), initial.appliedIndex(), now);
         checkpointer = new Checkpointer(store, initial, this::compact);
         lanes = GroupLanes.start(
@@ -252,7 +252,9 @@ public final class ReplicatedGroup {
         if (state.role != null && !replication.isRemoved(relay)) {
             state.role.requests.relayed(relay, message, now);
         } else {
-            NotLeaderResponder.reject(relay, message, clients); } }
+            NotLeaderResponder.reject(relay, message, clients);
+        }
+    }
 
     /** An epoch above which this node has not voted [L4]. A degraded node confirms nothing [D1]. */
     public long readEpoch() {

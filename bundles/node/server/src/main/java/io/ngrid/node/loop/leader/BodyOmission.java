@@ -95,7 +95,8 @@ final class BodyOmission {
      */
     Response abridge(
             Member to, Response.OfElements response, long queue, List<Long> elements, GridState state, long now) {
-        long available = to.isClient() || Action.totalBytes(response.bodies()) < minBytes ? 0 : replicaIndex.applyAsLong(to);
+        long available =
+                to.isClient() || Action.totalBytes(response.bodies()) < minBytes ? 0 : replicaIndex.applyAsLong(to);
         if (available == 0) {
             return response;
         }

@@ -29,7 +29,8 @@ final class ClientResults {
     }
 
     RememberedResults add(UUID session, @Nullable SessionState stored) {
-        RememberedResults results = new RememberedResults(true, this::limitOfEach, 1, change -> bytes += change, stored);
+        RememberedResults results =
+                new RememberedResults(true, this::limitOfEach, 1, change -> bytes += change, stored);
         sessions.put(session, results);
         return results;
     }

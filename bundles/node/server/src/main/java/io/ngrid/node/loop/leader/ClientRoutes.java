@@ -49,10 +49,11 @@ final class ClientRoutes implements LeaderRequests.Out {
         /** When the socket last took responses, or had room. */
         long movedNanos;
 
-        @Nullable String dismissal;
+        @Nullable
+        String dismissal;
 
         Route(Key key, Member client, long connection, int level) {
- this.level = level;
+            this.level = level;
             this.key = key;
             this.client = client;
             this.connection = connection;
@@ -118,7 +119,8 @@ final class ClientRoutes implements LeaderRequests.Out {
                     route.movedNanos = nowNanos;
                 }
             }
-            case RelayMessage.Attach(long number, Member client, long connection, int level) -> attach(new Route(new Key(relay, number), client, connection, level));
+            case RelayMessage.Attach(long number, Member client, long connection, int level) ->
+                attach(new Route(new Key(relay, number), client, connection, level));
             case RelayMessage.Detach(long number) -> {
                 Route route = byKey.get(new Key(relay, number));
                 if (route != null) {
@@ -132,7 +134,8 @@ final class ClientRoutes implements LeaderRequests.Out {
     private void attach(Route route) {
         Route other = byClient.get(route.client);
         String reason = "the client has connected again";
-        if (other != null && other.connection > route.connection) { // [K3] a frozen relay must not capture the responses
+        if (other != null
+                && other.connection > route.connection) { // [K3] a frozen relay must not capture the responses
             send(route, new RelayMessage.Dismiss(route.key.route, reason));
             return;
         }
@@ -151,7 +154,10 @@ final class ClientRoutes implements LeaderRequests.Out {
     }
 
     private void endRoutesOf(Member relay) {
-        byKey.values().stream().filter(route -> route.key.relay.equals(relay)).toList().forEach(this::end);
+        byKey.values().stream()
+                .filter(route -> route.key.relay.equals(relay))
+                .toList()
+                .forEach(this::end);
     }
 
     private void end(Route route) {
@@ -193,16 +199,24 @@ final class ClientRoutes implements LeaderRequests.Out {
         long[] bytes = buffered.computeIfAbsent(route.key.relay, _ -> new long[1]);
         int size = body.length;
         bytes[0] += size;
-        mesh.relay(route.key.relay, new RelayMessage.Responses(route.key.route, body), isLarge || ResponseEncoder.hasData(response), () -> {
-            hasNewRoom |= isFull();
-            bytes[0] -= size;
-        });
+        mesh.relay(
+                route.key.relay,
+                new RelayMessage.Responses(route.key.route, body),
+                isLarge || ResponseEncoder.hasData(response),
+                () -> {
+                    hasNewRoom |= isFull();
+                    bytes[0] -= size;
+                });
     }
 
     /** A client of the previous release cannot skip a new setting [K7]. */
     private static Response readableAt(int level, Response response) {
         return response instanceof Response.Answered(long read, Answer.Queue queue, List<byte[]> bodies, long index)
-                ? new Response.Answered(read, new Answer.Queue(SettingsCodec.knownAt(level, Settings.QUEUE, queue.settings()), queue.size()), bodies, index)
+                ? new Response.Answered(
+                        read,
+                        new Answer.Queue(SettingsCodec.knownAt(level, Settings.QUEUE, queue.settings()), queue.size()),
+                        bodies,
+                        index)
                 : response;
     }
 
@@ -278,7 +292,10 @@ final class ClientRoutes implements LeaderRequests.Out {
     void reportProgress() {
         for (Route route : progressed) {
             RequestLimiter.Usage held = limiter.usageOf(route.client);
-            send(route, new RelayMessage.Progress(route.key.route, Math.max(0, route.received - held.operations), held.bytes));
+            send(
+                    route,
+                    new RelayMessage.Progress(
+                            route.key.route, Math.max(0, route.received - held.operations), held.bytes));
         }
         progressed.clear();
     }

@@ -36,7 +36,8 @@ final class ClientSessions {
     }
 
     /** Records the session of a client, and returns the one that it replaces, if any. */
-    @Nullable UUID use(Member client, UUID session) {
+    @Nullable
+    UUID use(Member client, UUID session) {
         UUID earlier = current.put(client, session);
         unusedSince.remove(session);
         return session.equals(earlier) ? null : earlier;

@@ -37,9 +37,11 @@ public final class LeaderRequests {
 
     private static final Rejection TOO_MANY_CLIENTS = new Rejection(
             RejectReason.OVERLOADED,
-            "the cluster has " + ClientLimits.MAX_SESSIONS + " sessions of clients, which is the limit; close clients that are no longer used");
+            "the cluster has " + ClientLimits.MAX_SESSIONS
+                    + " sessions of clients, which is the limit; close clients that are no longer used");
 
-    private static final Rejection SLOW_READ = new Rejection(RejectReason.OVERLOADED, "the leader could not answer the read in time");
+    private static final Rejection SLOW_READ =
+            new Rejection(RejectReason.OVERLOADED, "the leader could not answer the read in time");
 
     /** How long a write waits for a lagging voter, as a multiple of the lifetime of a wake. */
     private static final int LAG_WAIT_FACTOR = 2;
@@ -151,7 +153,9 @@ public final class LeaderRequests {
             RequestLimiter limiter,
             MemoryLimits memory,
             GridState initialState,
-            Log log, Out mesh, ElementReader bodies,
+            Log log,
+            Out mesh,
+            ElementReader bodies,
             BodyRepair repair) {
         this.noOpIndex = noOpIndex;
         this.sessions = sessions;
@@ -187,7 +191,8 @@ public final class LeaderRequests {
     public void request(Member from, Request request, long now) {
         gate.setTime(now);
         switch (request) {
-            case Request.Batch _, Request.Write _, Request.Read _, Request.Open _, Request.Resume _, Request.Close _ -> admit(from, request, now);
+            case Request.Batch _, Request.Write _, Request.Read _, Request.Open _, Request.Resume _, Request.Close _ ->
+                admit(from, request, now);
             case Request.Interest interest -> {
                 wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
                 dispatchWakes(now);
@@ -206,7 +211,7 @@ public final class LeaderRequests {
 
     private void admit(Member from, Request request, long now) {
         if (request instanceof Request.Resume resume && !isOfAnotherOwner(from, request)) {
- useSession(from, resume.session()); // the client does not repeat it after a rejection
+            useSession(from, resume.session()); // the client does not repeat it after a rejection
         }
         if (suspension != null) {
             reject(from, request, suspension);
@@ -240,7 +245,9 @@ public final class LeaderRequests {
             out.dismiss(from, "it has used the session of another client");
         } else if (request instanceof Request.Read read) {
             LeaderRead pending = LeaderRead.of(from, read, now);
-            pending.index = read.epoch() == Request.Read.NO_EPOCH || from.isClient() ? -1 : log.readIndexFor(from, read.epoch());
+            pending.index = read.epoch() == Request.Read.NO_EPOCH || from.isClient()
+                    ? -1
+                    : log.readIndexFor(from, read.epoch());
             reads.add(pending);
             if (pending.index >= 0 && suspension == null) {
                 reads.tryServe(pending, state);
@@ -264,7 +271,8 @@ public final class LeaderRequests {
             }
             case Request.Write write -> writes.write(from, write, state);
             case Request.Open open -> open(from, open);
-            case Request.Resume resume when state.sessionOwner(resume.session()) != null -> confirm(from, resume.session(), resume);
+            case Request.Resume resume
+            when state.sessionOwner(resume.session()) != null -> confirm(from, resume.session(), resume);
             // [K2] A deposed leader may not know a session, so only the log can tell that it has ended.
             case Request.Resume resume -> proposeForSession(from, resume, new Command.CloseSession(resume.session()));
             case Request.Close close -> proposeForSession(from, close, new Command.CloseSession(close.session()));
@@ -483,7 +491,9 @@ public final class LeaderRequests {
         }
         proposals.reportBusiestNode(now);
         out.tick(now);
-        if (ready && !gate.isHolding() && sessions.isCheckDue(now)) { closeExpiredSessions(now); }
+        if (ready && !gate.isHolding() && sessions.isCheckDue(now)) {
+            closeExpiredSessions(now);
+        }
         if (gate.isOverdue()) {
             rejectQueued();
         }
@@ -520,7 +530,9 @@ public final class LeaderRequests {
     /** Closing a session is not a caller's write, so it needs no write quorum [R2]. */
     private void closeExpiredSessions(long now) {
         List<UUID> ended = new ArrayList<>(sessions.pollExpired(state, now));
-        writes.overdueClientSessions(now).stream().filter(sessions::beginClosing).forEach(ended::add);
+        writes.overdueClientSessions(now).stream()
+                .filter(sessions::beginClosing)
+                .forEach(ended::add);
         for (UUID session : ended) {
             proposals.add(Proposal.internal(session, CommandCodec.encode(new Command.CloseSession(session))));
         }

@@ -85,7 +85,8 @@ public final class LeaderSessions {
     /** Returns the open sessions that have expired. Each is returned only once. */
     List<UUID> pollExpired(GridState state, long nowNanos) {
         closing.removeIf(session -> state.sessionOwner(session) == null);
-        users.keySet().removeIf(session -> state.sessionOwner(session) == null && nowNanos - startNanos >= timeoutNanos);
+        users.keySet()
+                .removeIf(session -> state.sessionOwner(session) == null && nowNanos - startNanos >= timeoutNanos);
         List<UUID> expired = clients.expired(state, nowNanos);
         long waitNanos = CHECK_NANOS;
         for (var session : state.sessions()) {

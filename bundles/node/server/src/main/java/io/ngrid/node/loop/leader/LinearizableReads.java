@@ -124,7 +124,7 @@ final class LinearizableReads {
         } else if (pending.request instanceof Request.Read read
                 && !pending.answered
                 && !backlog.isFull(pending.from)
- && responses.hasRoom(pending.from)
+                && responses.hasRoom(pending.from)
                 && seesEarlierWrites(read, state)
                 && !state.awaitsExpiry(read.query())) {
             remove(pending, read);

@@ -24,7 +24,8 @@ public final class NotLeaderResponder {
         if (message instanceof RelayMessage.Requests(long route, byte[] body)) {
             ClientCodec.decodeRequests(body).stream()
                     .flatMap(request -> REJECTION.responsesTo(request).stream())
-                    .forEach(response -> out.relay(relay, new RelayMessage.Responses(route, ClientCodec.encode(response)), false, () -> {}));
+                    .forEach(response -> out.relay(
+                            relay, new RelayMessage.Responses(route, ClientCodec.encode(response)), false, () -> {}));
         }
     }
 }

@@ -62,7 +62,8 @@ final class ProposalTracker {
         List<byte[]> payloads = new ArrayList<>(proposals.size());
         long index = log.lastIndex() + 1;
         for (Proposal proposal : proposals) {
-            if (proposal.from != null && !proposal.from.isClient()) { busiestNode.recordWrites(proposal.from, proposal.count);
+            if (proposal.from != null && !proposal.from.isClient()) {
+                busiestNode.recordWrites(proposal.from, proposal.count);
             }
             proposal.index = index++;
             appended.add(proposal);

@@ -43,7 +43,12 @@ final class RememberedResults {
      * @param minBytes the size from which a result counts
      * @param onChange gets each change of the total size
      */
-    RememberedResults(boolean ofClient, LongSupplier limit, long minBytes, LongConsumer onChange, @Nullable SessionState session) {
+    RememberedResults(
+            boolean ofClient,
+            LongSupplier limit,
+            long minBytes,
+            LongConsumer onChange,
+            @Nullable SessionState session) {
         this.ofClient = ofClient;
         this.limit = limit;
         this.minBytes = minBytes;

@@ -372,7 +372,9 @@ final class ResponseSender {
         }
 
         private boolean mayStart() {
-            return to.isClient() ? active == 0 && activeForClients < MAX_ACTIVE && out.hasRoom(to) : active < MAX_ACTIVE;
+            return to.isClient()
+                    ? active == 0 && activeForClients < MAX_ACTIVE && out.hasRoom(to)
+                    : active < MAX_ACTIVE;
         }
 
         /** Starts reads up to the limit. Iterative, because a read may complete synchronously. */
@@ -383,7 +385,7 @@ final class ResponseSender {
             draining = true;
             try {
                 while (mayStart() && !queued.isEmpty() && out.isReachable(to)) {
- addActive(1);
+                    addActive(1);
                     queued.remove().accept(this);
                 }
             } finally {
@@ -397,9 +399,9 @@ final class ResponseSender {
         }
 
         void close() {
- addActive(-active);
- closed = true;
- waitingClients.remove(this);
+            addActive(-active);
+            closed = true;
+            waitingClients.remove(this);
             queued.clear();
             queues.remove(to, this);
         }

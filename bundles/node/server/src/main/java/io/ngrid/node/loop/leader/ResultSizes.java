@@ -67,8 +67,10 @@ final class ResultSizes {
         long leased = step instanceof Command.Single(DeliveryAction.Leasing receive)
                 ? switch (receive) {
                     case DeliveryAction.Receive plain -> Math.clamp(plain.max(), 0, state.readyCount(plain.queue()));
-                    case DeliveryAction.ReceiveChosen chosen -> chosen.sequences().size();
-                    case DeliveryAction.ReceiveFollowing following -> Math.clamp(following.max(), 0, DeliveryAction.MAX_STEPS);
+                    case DeliveryAction.ReceiveChosen chosen ->
+                        chosen.sequences().size();
+                    case DeliveryAction.ReceiveFollowing following ->
+                        Math.clamp(following.max(), 0, DeliveryAction.MAX_STEPS);
                 }
                 : 0;
         return Request.OVERHEAD_BYTES + ITEM_BYTES * leased;

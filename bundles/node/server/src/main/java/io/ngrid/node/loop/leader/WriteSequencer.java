@@ -139,7 +139,11 @@ final class WriteSequencer {
             if (step instanceof Command.Single(MapAction.Put put)) {
                 largestPut = Math.max(largestPut, put.value().length);
             }
-            if (!results.tryAdd(sequence, results.ofClient ? size + ResultSizes.ofClient(state, step) : size, command.floor(), command.closed())) {
+            if (!results.tryAdd(
+                    sequence,
+                    results.ofClient ? size + ResultSizes.ofClient(state, step) : size,
+                    command.floor(),
+                    command.closed())) {
                 return false;
             }
             sequence += step.count();
@@ -153,7 +157,11 @@ final class WriteSequencer {
         if (write.resent() && state.isSettled(write.session(), write.sequence())) {
             results.add(write.sequence(), 0);
         } else if (!results.tryAdd(
-                write.sequence(), resultSizes.expected(state, write.action()) + (results.ofClient ? ResultSizes.ofClient(state, new Command.Single(write.action())) : 0), write.floor(), write.closed())) {
+                write.sequence(),
+                resultSizes.expected(state, write.action())
+                        + (results.ofClient ? ResultSizes.ofClient(state, new Command.Single(write.action())) : 0),
+                write.floor(),
+                write.closed())) {
             return false;
         }
         results.settle(write.floor(), write.closed());
@@ -196,7 +204,8 @@ final class WriteSequencer {
         SessionWrites session = sessions.get(id);
         if (session == null) {
             SessionState stored = state.sessions().get(id).getOrNull();
-            session = new SessionWrites(from.isClient() ? clientResults.add(id, stored) : new RememberedResults(limits, stored));
+            session = new SessionWrites(
+                    from.isClient() ? clientResults.add(id, stored) : new RememberedResults(limits, stored));
             sessions.put(id, session);
         }
         session.advanceFloor(floor);
@@ -323,7 +332,8 @@ final class WriteSequencer {
 
     void removeClosedSessions(GridState state) {
         sessions.entrySet().removeIf(entry -> {
-            boolean closed = state.sessionOwner(entry.getKey()) == null && entry.getValue().isIdle(state.appliedIndex());
+            boolean closed = state.sessionOwner(entry.getKey()) == null
+                    && entry.getValue().isIdle(state.appliedIndex());
             if (closed) {
                 clientResults.remove(entry.getKey());
             }

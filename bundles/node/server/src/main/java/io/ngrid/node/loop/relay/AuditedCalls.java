@@ -71,7 +71,14 @@ final class AuditedCalls {
             case DeliveryAction.Redrive redrive -> new Call("queue-redrive", redrive.queue());
             case DeliveryAction.RedrivePage redrive -> new Call("queue-redrive", redrive.queue());
             case ElementAction element -> callOf(element);
-            case QueueAction _, MapAction _, DeliveryAction _, CompositeAction _, LockAction _, CatalogAction _, DeclarationAction _, RestoreAction _ -> null;
+            case QueueAction _,
+                    MapAction _,
+                    DeliveryAction _,
+                    CompositeAction _,
+                    LockAction _,
+                    CatalogAction _,
+                    DeclarationAction _,
+                    RestoreAction _ -> null;
         };
     }
 
@@ -81,8 +88,13 @@ final class AuditedCalls {
             case ElementAction.Retry(String queue, long sequence) -> onElement("element-retry", queue, sequence);
             case ElementAction.DeliverNow(String queue, long sequence) -> onElement("element-deliver", queue, sequence);
             case ElementAction.Move move -> onElement("element-move", move.queue(), move.sequence());
-            case ElementAction.Pause(String queue, boolean paused) -> new Call(paused ? "queue-pause" : "queue-resume", queue);
-            case ElementAction.Cancel _, ElementAction.Bulk _, ElementAction.ReturnDamaged _, ElementAction.ReturnPolled _, ElementAction.ReturnRest _ -> null;
+            case ElementAction.Pause(String queue, boolean paused) ->
+                new Call(paused ? "queue-pause" : "queue-resume", queue);
+            case ElementAction.Cancel _,
+                    ElementAction.Bulk _,
+                    ElementAction.ReturnDamaged _,
+                    ElementAction.ReturnPolled _,
+                    ElementAction.ReturnRest _ -> null;
         };
     }
 
@@ -112,14 +124,22 @@ final class AuditedCalls {
     private void end(UUID session, long sequence, Result result) {
         Call call = pending.remove(new Operation(session, sequence));
         if (call != null) {
-            String outcome = result instanceof Result.Failed failed ? failed.message() : result.equals(new Result.Flag(false)) ? "no change" : "done";
+            String outcome = result instanceof Result.Failed failed
+                    ? failed.message()
+                    : result.equals(new Result.Flag(false)) ? "no change" : "done";
             sink.audit(actor, call.action, call.target, !(result instanceof Result.Failed), outcome + ", for a client");
         }
     }
 
     /** Called when no further result can arrive. */
     void abandon() {
-        pending.values().forEach(call -> sink.audit(actor, call.action, call.target, false, "outcome unknown: the client's connection ended without the result"));
+        pending.values()
+                .forEach(call -> sink.audit(
+                        actor,
+                        call.action,
+                        call.target,
+                        false,
+                        "outcome unknown: the client's connection ended without the result"));
         pending.clear();
     }
 }

@@ -25,7 +25,9 @@ final class ForwardWindow {
         long operations;
         long cost;
         long heldBytes;
-        @Nullable Turn turn;
+
+        @Nullable
+        Turn turn;
 
         /** Operations finish out of order, so the oldest frames can seem finished while the leader still holds them. */
         long charge() {
@@ -35,7 +37,8 @@ final class ForwardWindow {
 
     private final ClientLimits limits;
     private final Map<RelayedClient, Account> accounts = new HashMap<>();
-    private final TreeSet<Turn> turns = new TreeSet<>(Comparator.comparingLong(Turn::finish).thenComparingLong(turn -> turn.client.id));
+    private final TreeSet<Turn> turns =
+            new TreeSet<>(Comparator.comparingLong(Turn::finish).thenComparingLong(turn -> turn.client.id));
     private long virtualTime;
     private long charge;
 
@@ -76,7 +79,8 @@ final class ForwardWindow {
     }
 
     /** The client whose waiting requests fit now, if any. */
-    @Nullable RelayedClient next() {
+    @Nullable
+    RelayedClient next() {
         return turns.isEmpty() || charge >= limits.relayWindowBytes() ? null : turns.first().client;
     }
 

@@ -46,7 +46,10 @@ final class LargeFrames {
             frame.periodNanos = now;
             frame.periodBytes = frame.bytes;
         }
-        if (isFull() && finishing == null && complete == 0 && client.equals(frames.firstEntry().getKey())) {
+        if (isFull()
+                && finishing == null
+                && complete == 0
+                && client.equals(frames.firstEntry().getKey())) {
             finishing = client;
         }
         boolean allowed = !isFull() || client.equals(finishing);

@@ -95,7 +95,8 @@ final class Permissions {
 
     private void check(DeliveryAction action, CatalogView catalog) throws Denied {
         switch (action) {
-            case DeliveryAction.Settling settling -> onQueue(Use.CONSUME, settling.delivery().queue());
+            case DeliveryAction.Settling settling ->
+                onQueue(Use.CONSUME, settling.delivery().queue());
             case DeliveryAction.Receive receive -> takes(receive.queue(), receive.max());
             case DeliveryAction.ReceiveChosen chosen -> onQueue(Use.CONSUME, chosen.queue());
             case DeliveryAction.AddDeadLetters polled -> {
@@ -107,7 +108,7 @@ final class Permissions {
             case DeliveryAction.Redrive redrive -> onQueue(Use.MANAGE, redrive.queue());
             case DeliveryAction.RedrivePage redrive -> onQueue(Use.MANAGE, redrive.queue());
             case DeliveryAction.ReceiveFollowing following -> onQueue(Use.CONSUME, following.queue());
- case DeliveryAction.SendDeadLetter _ -> throw onlyOnNodes(action);
+            case DeliveryAction.SendDeadLetter _ -> throw onlyOnNodes(action);
         }
     }
 
@@ -163,19 +164,23 @@ final class Permissions {
                 }
             }
             case CompositeAction.Idempotent once -> {
-                // All users share the names of producers, and a higher sequence suppresses the operations of the others.
+                // All users share the names of producers, and a higher sequence suppresses the operations of the
+                // others.
                 require(Use.SEND, "producer", once.producer(), once.producer().startsWith(RESERVED));
                 check(once.action(), catalog);
             }
-            case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> throw onlyOnNodes(action);
+            case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ ->
+                throw onlyOnNodes(action);
         }
     }
 
     private void check(CatalogAction action) throws Denied {
         switch (action) {
             case CatalogAction.CreateQueue create -> creates(create.settings());
-            case CatalogAction.DefineQueue define when !define.exists() && define.settings().deliveries().topic() != null -> creates(define.settings());
-            case CatalogAction.CreateMap create when create.settings().name().equals(Outboxes.MAP) -> onMap(Use.WRITE, Outboxes.MAP);
+            case CatalogAction.DefineQueue define
+            when !define.exists() && define.settings().deliveries().topic() != null -> creates(define.settings());
+            case CatalogAction.CreateMap create
+            when create.settings().name().equals(Outboxes.MAP) -> onMap(Use.WRITE, Outboxes.MAP);
             case CatalogAction.CreateMap create -> {
                 // The patterns of create were written for queues and topics, so they alone reach no map.
                 onMap(Use.READ, create.settings().name());
@@ -208,7 +213,8 @@ final class Permissions {
         switch (query) {
             case Query.OnMap read -> onMap(Use.READ, read.map());
             case Query.QueueSize(String queue) when queue.isEmpty() -> {} // it only asks for the read index
-            case Query.QueueSize _, Query.QueueInfo _, Query.Paused _, Query.Drainable _ -> knows(((Query.OnQueue) query).queue());
+            case Query.QueueSize _, Query.QueueInfo _, Query.Paused _, Query.Drainable _ ->
+                knows(((Query.OnQueue) query).queue());
             case Query.Remembers remembers -> onQueue(Use.SEND, remembers.queue());
             case Query.Browse _,
                     Query.Head _,
@@ -218,7 +224,8 @@ final class Permissions {
                     Query.DeadLetters _,
                     Query.Listing _,
                     Query.Delayed _,
-                    Query.Chosen _, Query.Sequences _,
+                    Query.Chosen _,
+                    Query.Sequences _,
                     Query.StackTrace _ -> onQueue(Use.CONSUME, ((Query.OnQueue) query).queue());
         }
     }
@@ -247,7 +254,11 @@ final class Permissions {
 
     private void onQueue(Use use, String name) throws Denied {
         String plain = Names.unqualified(name);
-        require(use, Names.isTopic(name) ? "topic" : "queue", name, Names.isTemporary(name) || plain.startsWith(RESERVED_QUEUES));
+        require(
+                use,
+                Names.isTopic(name) ? "topic" : "queue",
+                name,
+                Names.isTemporary(name) || plain.startsWith(RESERVED_QUEUES));
         String obstacle = rights.obstacle(use, name);
         if (obstacle != null) {
             throw new Denied("the client cannot use " + Printable.value(name) + ". " + obstacle);
@@ -256,7 +267,11 @@ final class Permissions {
 
     /** A write returns the previous value, so it includes reading. */
     private void onMap(Use use, String name) throws Denied {
-        require(use == Use.READ && allows(Use.WRITE, name) ? Use.WRITE : use, "map", name, name.startsWith(RESERVED) && !name.equals(Outboxes.MAP));
+        require(
+                use == Use.READ && allows(Use.WRITE, name) ? Use.WRITE : use,
+                "map",
+                name,
+                name.startsWith(RESERVED) && !name.equals(Outboxes.MAP));
     }
 
     private void onLock(String name) throws Denied {
@@ -269,10 +284,11 @@ final class Permissions {
         }
         String object = kind + " " + Printable.value(kind.equals("topic") ? Names.unqualified(name) : name);
         String permission = Value.word(use);
-        throw new Denied(isReserved
-                ? object + " belongs to NGrid or to a node, and no client can use it"
-                : "user " + Printable.value(user) + " lacks the permission " + permission + " for " + object
-                        + ": add its name to role.ROLE." + permission + " for one of the user's roles");
+        throw new Denied(
+                isReserved
+                        ? object + " belongs to NGrid or to a node, and no client can use it"
+                        : "user " + Printable.value(user) + " lacks the permission " + permission + " for " + object
+                                + ": add its name to role.ROLE." + permission + " for one of the user's roles");
     }
 
     private boolean allows(Use use, String name) {

@@ -53,8 +53,6 @@ public final class Relay {
         long now();
     }
 
-    
-
     private final Host host;
     private final ClientLimits limits;
     private ForwardWindow window;
@@ -136,7 +134,7 @@ public final class Relay {
         window.remove(client);
         largeFrames.release(client, ready::add);
         views.remove(client);
- client.audited.abandon();
+        client.audited.abandon();
         ready.remove(client);
         unflushed.remove(client);
         client.enqueue(FrameCodec.encode(new ClientFrame.Closing(reason, isFinal)), 0, host.now());
@@ -186,7 +184,8 @@ public final class Relay {
             ClientFrame.Hello hello = Objects.requireNonNull(client.hello);
             byRoute.put(client.route, client);
             hasAttached = true;
-            host.send(new RelayMessage.Attach(client.route, Objects.requireNonNull(client.member), hello.connection(), hello.level()));
+            host.send(new RelayMessage.Attach(
+                    client.route, Objects.requireNonNull(client.member), hello.connection(), hello.level()));
         }
     }
 
@@ -252,8 +251,11 @@ public final class Relay {
 
     private void greet(RelayedClient client, ClientFrame.Hello hello) {
         if (!Release.CURRENT.serves(hello.release())) {
-            close(client, "the server has release " + Release.CURRENT + ", and the client " + hello.release()
-                    + ". A client works with servers of its own minor release and of the next one, so upgrade the servers first, and one minor release at a time", true);
+            close(
+                    client,
+                    "the server has release " + Release.CURRENT + ", and the client " + hello.release()
+                            + ". A client works with servers of its own minor release and of the next one, so upgrade the servers first, and one minor release at a time",
+                    true);
         } else if (status.canServe() && status.level() < FeatureLevel.CLIENTS) {
             close(client, belowLevel(status.level()), true);
         } else {
@@ -302,7 +304,7 @@ public final class Relay {
         switch (message) {
             case RelayMessage.Responses(long _, byte[] body) -> {
                 client.audited.answered(body);
- client.enqueue(FrameCodec.encode(new ClientFrame.Results(body)), body.length, host.now());
+                client.enqueue(FrameCodec.encode(new ClientFrame.Results(body)), body.length, host.now());
                 unflushed.add(client);
             }
             case RelayMessage.Progress progress -> {
@@ -311,7 +313,8 @@ public final class Relay {
                     ready.add(client);
                 }
             }
-            case RelayMessage.Dismiss(long _, String reason) -> close(client, "the leader has dismissed the client: " + reason, false);
+            case RelayMessage.Dismiss(long _, String reason) ->
+                close(client, "the leader has dismissed the client: " + reason, false);
         }
     }
 
@@ -347,7 +350,10 @@ public final class Relay {
         }
         if (checkNanos - now <= 0) {
             checkNanos = now + CHECK_NANOS;
-            largeFrames.tooSlow(now).forEach(client -> close(client, "the client sends a large call too slowly, while others wait", false));
+            largeFrames
+                    .tooSlow(now)
+                    .forEach(client ->
+                            close(client, "the client sends a large call too slowly, while others wait", false));
             List.copyOf(clients).forEach(client -> check(client, now));
         }
         long next = state == null ? checkNanos : views.publish(state, now, checkNanos);
@@ -361,9 +367,12 @@ public final class Relay {
     private void check(RelayedClient client, long now) {
         if (client.reading && now - client.silentSinceNanos >= SILENCE_NANOS) {
             close(client, "the client has sent nothing for " + SILENCE_NANOS / 1_000_000_000 + " s", false);
-        } else if (client.unwritten > 0 && now - client.writtenNanos >= SILENCE_NANOS + client.unwritten * NANOS_PER_UNWRITTEN_BYTE) {
+        } else if (client.unwritten > 0
+                && now - client.writtenNanos >= SILENCE_NANOS + client.unwritten * NANOS_PER_UNWRITTEN_BYTE) {
             close(client, "the client has stopped reading", false);
-        } else if (client.hello != null && client.unwritten == 0 && now - client.sentNanos >= ClientFrame.HEARTBEAT_NANOS) {
+        } else if (client.hello != null
+                && client.unwritten == 0
+                && now - client.sentNanos >= ClientFrame.HEARTBEAT_NANOS) {
             send(client, status);
         }
     }

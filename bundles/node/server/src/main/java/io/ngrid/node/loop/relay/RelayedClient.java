@@ -30,7 +30,8 @@ final class RelayedClient {
     /** Null until the client has sent its first frame. */
     ClientFrame.@Nullable Hello hello;
 
-    @Nullable Member member;
+    @Nullable
+    Member member;
 
     /** Its current route, or 0 while the relay has no leader. */
     long route;
@@ -65,14 +66,22 @@ final class RelayedClient {
         void accept(RelayedClient client, long bytes, long route, long responses);
     }
 
-    RelayedClient(long id, String user, ClientRights rights, RelaySocket socket, Consumer<ClientFrame.Hello> onHello, ClientLimits limits, Audit.Sink audit, long now) {
+    RelayedClient(
+            long id,
+            String user,
+            ClientRights rights,
+            RelaySocket socket,
+            Consumer<ClientFrame.Hello> onHello,
+            ClientLimits limits,
+            Audit.Sink audit,
+            long now) {
         this.id = id;
         this.user = user;
         this.socket = socket;
         this.onHello = onHello;
         frames = new FrameAssembler(limits.frameBytes());
         audited = new AuditedCalls(user, audit);
- screen = new RequestScreen(limits, audited, now);
+        screen = new RequestScreen(limits, audited, now);
         permissions = new Permissions(user, rights);
         sentNanos = now;
     }

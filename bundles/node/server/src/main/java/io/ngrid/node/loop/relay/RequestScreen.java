@@ -55,7 +55,7 @@ final class RequestScreen {
     private int openings;
 
     RequestScreen(ClientLimits limits, AuditedCalls audited, long now) {
- this.audited = audited;
+        this.audited = audited;
         this.limits = limits;
         secondNanos = now;
     }
@@ -68,7 +68,9 @@ final class RequestScreen {
     /** @throws IllegalArgumentException if no client that follows the protocol sends this */
     Screened screen(byte[] body, Permissions permissions, GridState state, long now) {
         List<Request> received = ClientCodec.decodeRequests(body, MAX_ITEMS);
-        require(received.stream().mapToLong(Request::operations).sum() <= Request.MAX_WRITES_IN_FLIGHT, "too many operations in a frame");
+        require(
+                received.stream().mapToLong(Request::operations).sum() <= Request.MAX_WRITES_IN_FLIGHT,
+                "too many operations in a frame");
         List<Request> forwarded = new ArrayList<>(received.size());
         List<Response> denials = new ArrayList<>();
         for (Request request : received) {
@@ -80,12 +82,18 @@ final class RequestScreen {
         boolean unchanged = forwarded.size() == received.size();
         for (int i = 0; i < forwarded.size(); i++) {
             audited.forwarded(forwarded.get(i));
- operations += forwarded.get(i).operations();
+            operations += forwarded.get(i).operations();
             copies += state.hasSubscriptions() ? copies(forwarded.get(i), state) : 0;
             unchanged = unchanged && forwarded.get(i).equals(received.get(i));
         }
-        List<byte[]> bodies = unchanged ? List.of(body) : forwarded.stream().map(ClientCodec::encode).toList();
-        return new Screened(bodies, operations, Action.totalBytes(bodies) + (operations + copies) * limits.operationBytes(), denials);
+        List<byte[]> bodies = unchanged
+                ? List.of(body)
+                : forwarded.stream().map(ClientCodec::encode).toList();
+        return new Screened(
+                bodies,
+                operations,
+                Action.totalBytes(bodies) + (operations + copies) * limits.operationBytes(),
+                denials);
     }
 
     private void validate(Request request, long now) {
@@ -98,12 +106,19 @@ final class RequestScreen {
                 requireWindow(batch.first(), batch.count(), batch.floor(), batch.closed());
                 require(batch.readEmpty().isEmpty(), "a batch with the leader's part");
             }
-            case Request.Read read -> require(read.query().bytes() <= limits.sizes().payloadBytes() && read.timeoutMillis() > 0, "an invalid read");
+            case Request.Read read ->
+                require(
+                        read.query().bytes() <= limits.sizes().payloadBytes() && read.timeoutMillis() > 0,
+                        "an invalid read");
             case Request.Interest interest -> {
                 WaitList list = new WaitList(interest.queue(), interest.room());
                 var _ = interest.waiters() > 0 ? waitLists.add(list) : waitLists.remove(list);
-                require(interest.waiters() >= 0 && interest.queue().length() <= Names.MAX_LOCK_NAME, "an invalid wait list");
-                require(waitLists.size() <= MAX_WAIT_LISTS, "waits on more than " + MAX_WAIT_LISTS + " queues; use several clients");
+                require(
+                        interest.waiters() >= 0 && interest.queue().length() <= Names.MAX_LOCK_NAME,
+                        "an invalid wait list");
+                require(
+                        waitLists.size() <= MAX_WAIT_LISTS,
+                        "waits on more than " + MAX_WAIT_LISTS + " queues; use several clients");
             }
             case Request.Open _, Request.Resume _, Request.Close _ -> {
                 if (now - secondNanos >= SECOND) {
@@ -120,7 +135,9 @@ final class RequestScreen {
     private static void requireWindow(long first, int count, long floor, List<Long> closed) {
         long end = floor + Request.MAX_WRITES_IN_FLIGHT;
         require(first >= floor && first + count <= end, "a sequence outside its window");
-        require(closed.size() <= Request.MAX_WRITES_IN_FLIGHT && closed.stream().allMatch(sequence -> sequence < end), "a closed sequence outside its window");
+        require(
+                closed.size() <= Request.MAX_WRITES_IN_FLIGHT && closed.stream().allMatch(sequence -> sequence < end),
+                "a closed sequence outside its window");
     }
 
     private static void require(boolean condition, String violation) {
@@ -129,7 +146,12 @@ final class RequestScreen {
         }
     }
 
-    private static void admit(Request request, Permissions permissions, GridState state, List<Request> forwarded, List<Response> denials) {
+    private static void admit(
+            Request request,
+            Permissions permissions,
+            GridState state,
+            List<Request> forwarded,
+            List<Response> denials) {
         try {
             forwarded.add(permitted(request, permissions, state));
         } catch (Permissions.Denied denied) {
@@ -142,29 +164,43 @@ final class RequestScreen {
                     denials.add(new Response.Wake(interest.queue(), interest.room(), 0));
                 }
             } else {
-                denials.addAll(new Rejection(Response.RejectReason.DENIED, String.valueOf(denied.getMessage())).responsesTo(request));
+                denials.addAll(new Rejection(Response.RejectReason.DENIED, String.valueOf(denied.getMessage()))
+                        .responsesTo(request));
             }
         }
     }
 
-    private static Request permitted(Request request, Permissions permissions, GridState state) throws Permissions.Denied {
+    private static Request permitted(Request request, Permissions permissions, GridState state)
+            throws Permissions.Denied {
         switch (request) {
             case Request.Write write -> {
                 permissions.check(write.action(), state);
                 Action opening = Opening.ofExisting(write.action(), state);
                 return opening.equals(write.action())
                         ? write
-                        : new Request.Write(write.session(), write.sequence(), write.floor(), write.closed(), write.resent(), write.wake(), opening);
+                        : new Request.Write(
+                                write.session(),
+                                write.sequence(),
+                                write.floor(),
+                                write.closed(),
+                                write.resent(),
+                                write.wake(),
+                                opening);
             }
             case Request.Batch batch -> {
                 for (Command.Step step : batch.command().steps()) {
-                    permissions.check(step instanceof Command.Offers offers ? new QueueAction.Offer(offers.queue(), List.of()) : step.action(0), state);
+                    permissions.check(
+                            step instanceof Command.Offers offers
+                                    ? new QueueAction.Offer(offers.queue(), List.of())
+                                    : step.action(0),
+                            state);
                 }
             }
             case Request.Read read -> permissions.check(read.query());
             case Request.Interest interest -> {
                 permissions.check(interest);
-                return new Request.Interest(interest.queue(), interest.room(), Math.min(interest.waiters(), MAX_WAITERS));
+                return new Request.Interest(
+                        interest.queue(), interest.room(), Math.min(interest.waiters(), MAX_WAITERS));
             }
             case Request.Open _, Request.Resume _, Request.Close _, Request.Decline _ -> {}
         }
@@ -173,8 +209,13 @@ final class RequestScreen {
 
     private static long copies(Request request, GridState state) {
         if (request instanceof Request.Batch batch) {
-            return batch.command().steps().stream().mapToLong(step -> step.count() * WriteCost.of(state, step.action(0)).copies()).sum();
+            return batch.command().steps().stream()
+                    .mapToLong(step ->
+                            step.count() * WriteCost.of(state, step.action(0)).copies())
+                    .sum();
         }
-        return request instanceof Request.Write write ? WriteCost.of(state, write.action()).copies() : 0;
+        return request instanceof Request.Write write
+                ? WriteCost.of(state, write.action()).copies()
+                : 0;
     }
 }

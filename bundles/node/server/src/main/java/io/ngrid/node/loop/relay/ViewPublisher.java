@@ -37,7 +37,9 @@ final class ViewPublisher {
         final RelayedClient client;
         final ObjectName object;
         long index;
-        @Nullable ObjectView sent;
+
+        @Nullable
+        ObjectView sent;
 
         Follower(long id, RelayedClient client, ObjectName object) {
             this.id = id;
@@ -50,7 +52,8 @@ final class ViewPublisher {
         final Set<Follower> all = new LinkedHashSet<>();
 
         /** Null if it has not been compared yet. */
-        @Nullable ObjectView latest;
+        @Nullable
+        ObjectView latest;
     }
 
     private final long unsentBytes;
@@ -60,7 +63,8 @@ final class ViewPublisher {
     private final Map<ObjectName, Followers> locks = new LinkedHashMap<>();
 
     /** The followers that wait for the replica to reach their index. */
-    private final TreeSet<Follower> early = new TreeSet<>(Comparator.<Follower>comparingLong(each -> each.index).thenComparingLong(each -> each.id));
+    private final TreeSet<Follower> early =
+            new TreeSet<>(Comparator.<Follower>comparingLong(each -> each.index).thenComparingLong(each -> each.id));
 
     private final Map<RelayedClient, SequencedSet<Follower>> due = new LinkedHashMap<>();
     private long lastId;
@@ -82,8 +86,8 @@ final class ViewPublisher {
         unfollow(client, object);
         Map<ObjectName, Follower> own = byClient.computeIfAbsent(client, _ -> new LinkedHashMap<>());
         if (own.size() >= MAX_PER_CLIENT || size >= MAX_TOTAL) {
-            throw new IllegalArgumentException("more open queues, topics, maps and locks than the limit of " + MAX_PER_CLIENT
-                    + " for a client, or of " + MAX_TOTAL + " for all clients of a node");
+            throw new IllegalArgumentException("more open queues, topics, maps and locks than the limit of "
+                    + MAX_PER_CLIENT + " for a client, or of " + MAX_TOTAL + " for all clients of a node");
         }
         Follower follower = new Follower(++lastId, client, object);
         follower.index = index;
@@ -103,7 +107,9 @@ final class ViewPublisher {
         if (follower != null) {
             size--;
             early.remove(follower);
-            table(object).computeIfPresent(object, (_, others) -> others.all.remove(follower) && others.all.isEmpty() ? null : others);
+            table(object)
+                    .computeIfPresent(
+                            object, (_, others) -> others.all.remove(follower) && others.all.isEmpty() ? null : others);
             Set<Follower> unsent = due.get(client);
             if (unsent != null) {
                 unsent.remove(follower);
@@ -180,11 +186,14 @@ final class ViewPublisher {
             view = new ObjectView.Absent();
         } else if (object.kind() == ObjectName.Kind.LOCK) {
             LockState lock = state.locks().get(object.name());
-            view = ObjectView.ofLock(lock, Objects.requireNonNull(client.member).node().value());
+            view = ObjectView.ofLock(
+                    lock, Objects.requireNonNull(client.member).node().value());
             all.latest = new ObjectView.OfLock(lock).equals(all.latest) ? all.latest : null;
         } else {
-            ObjectView fresh = ObjectView.of(state, object, Objects.requireNonNull(client.hello).level());
-            // An object can change and change back between two comparisons. The next one must then reach this follower too.
+            ObjectView fresh = ObjectView.of(
+                    state, object, Objects.requireNonNull(client.hello).level());
+            // An object can change and change back between two comparisons. The next one must then reach this follower
+            // too.
             all.latest = fresh.equals(all.latest) ? all.latest : null;
             view = Objects.requireNonNullElse(all.latest, fresh);
         }

@@ -45,7 +45,7 @@ class RelayTest implements Relay.Host, RelaySocket {
     private static final Action OFFER = new QueueAction.Offer("orders", List.of(new byte[1]));
 
     private long now;
- private final Relay relay = new Relay(this, SizeLimits.DEFAULT.clients());
+    private final Relay relay = new Relay(this, SizeLimits.DEFAULT.clients());
     private final FrameAssembler frames = new FrameAssembler(Integer.MAX_VALUE);
     private final List<ClientFrame.Down> received = new ArrayList<>();
     private final List<Request> forwarded = new ArrayList<>();
@@ -94,7 +94,8 @@ class RelayTest implements Relay.Host, RelaySocket {
             assertThat(received).singleElement().isInstanceOf(ClientFrame.Status.class);
             assertThat(connection.name()).startsWith("client-billing-");
         } else {
-            assertThat(closing().reason()).contains("release " + Release.CURRENT, "the client " + client, "upgrade the servers first");
+            assertThat(closing().reason())
+                    .contains("release " + Release.CURRENT, "the client " + client, "upgrade the servers first");
             assertThat(closing().isFinal()).isTrue();
         }
     }
@@ -102,7 +103,8 @@ class RelayTest implements Relay.Host, RelaySocket {
     @Test
     void releaseIsThatOfTheBuild() throws IOException {
         try (InputStream version = Relay.class.getResourceAsStream("/io/ngrid/node/loop/version.txt")) {
-            assertThat(new String(version.readAllBytes(), StandardCharsets.UTF_8)).startsWith(Release.CURRENT + ".");
+            assertThat(new String(version.readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith(Release.CURRENT + ".");
         }
     }
 
@@ -129,13 +131,18 @@ class RelayTest implements Relay.Host, RelaySocket {
     void forwardsThePermittedWritesOfABatch() {
         connect();
         Action denied = new QueueAction.Offer("secret", List.of(new byte[1]));
-        Command.Batch batch = new Command.Batch(SESSION, 1, 1, List.of(), List.of(), Command.steps(List.of(OFFER, denied, OFFER)));
+        Command.Batch batch =
+                new Command.Batch(SESSION, 1, 1, List.of(), List.of(), Command.steps(List.of(OFFER, denied, OFFER)));
 
         call(new Request.Batch(batch, CommandCodec.encode(batch)));
 
-        assertThat(forwarded).extracting(request -> ((Request.Write) request).sequence()).containsExactly(1L, 3L);
+        assertThat(forwarded)
+                .extracting(request -> ((Request.Write) request).sequence())
+                .containsExactly(1L, 3L);
         assertThat(ClientCodec.decodeResponse(((ClientFrame.Results) received.getLast()).body()))
-                .isInstanceOfSatisfying(Response.NotExecuted.class, denial -> assertThat(denial.sequence()).isEqualTo(2));
+                .isInstanceOfSatisfying(
+                        Response.NotExecuted.class,
+                        denial -> assertThat(denial.sequence()).isEqualTo(2));
     }
 
     @Test
@@ -145,7 +152,8 @@ class RelayTest implements Relay.Host, RelaySocket {
         call(new Request.Interest("secret", false, 1));
 
         assertThat(forwarded).containsExactly(new Request.Interest("secret", false, 0));
-        assertThat(ClientCodec.decodeResponse(((ClientFrame.Results) received.getLast()).body())).isEqualTo(new Response.Wake("secret", false, 0));
+        assertThat(ClientCodec.decodeResponse(((ClientFrame.Results) received.getLast()).body()))
+                .isEqualTo(new Response.Wake("secret", false, 0));
     }
 
     @Test
@@ -160,7 +168,8 @@ class RelayTest implements Relay.Host, RelaySocket {
     @Test
     void limitsTheQueuesOnWhichAClientWaits() {
         connect();
-        IntStream.range(0, RequestScreen.MAX_WAIT_LISTS).forEach(queue -> call(new Request.Interest("q" + queue, false, 1)));
+        IntStream.range(0, RequestScreen.MAX_WAIT_LISTS)
+                .forEach(queue -> call(new Request.Interest("q" + queue, false, 1)));
         assertThat(forwarded).hasSize(RequestScreen.MAX_WAIT_LISTS);
 
         call(new Request.Interest("another", false, 1));
@@ -171,7 +180,8 @@ class RelayTest implements Relay.Host, RelaySocket {
     @Test
     void limitsTheObjectsThatAClientFollows() {
         connect();
-        IntStream.range(0, ViewPublisher.MAX_PER_CLIENT).forEach(lock -> send(new ClientFrame.Follow(new ObjectName(ObjectName.Kind.LOCK, "l" + lock), 0)));
+        IntStream.range(0, ViewPublisher.MAX_PER_CLIENT)
+                .forEach(lock -> send(new ClientFrame.Follow(new ObjectName(ObjectName.Kind.LOCK, "l" + lock), 0)));
         assertThat(received.getLast()).isInstanceOf(ClientFrame.View.class);
 
         send(new ClientFrame.Follow(new ObjectName(ObjectName.Kind.LOCK, "another"), 0));

@@ -32,7 +32,8 @@ public record MapState(
         long removes,
         int keyLevel,
         MapHistory history,
-        Owners owners) implements MapProfile {
+        Owners owners)
+        implements MapProfile {
     /** Estimated heap overhead of an entry. */
     private static final long ENTRY_BYTES = 128;
 
