@@ -122,6 +122,18 @@ class ClientTest {
                         .containsExactly("contracts queue-purge true"));
     }
 
+    /** Otherwise a backlog would raise the finding that its queue has no consumer. */
+    @Test
+    void countsAsAConsumer() {
+        assertThat(client.queue(name, Codecs.string()).poll()).isNull();
+
+        Contract.await()
+                .untilAsserted(() -> assertThat(((NodeAdmin) node).reports().stream().flatMap(report -> report.consumers().stream()))
+                        .filteredOn(consumer -> consumer.queue().equals(name))
+                        .extracting(consumer -> consumer.bundle())
+                        .containsExactly("clients of contracts"));
+    }
+
     @Test
     void scanPassesMoreSkippedElementsThanOnePageHas() {
         DistributedQueue<String> queue = client.queue(name, Codecs.string());

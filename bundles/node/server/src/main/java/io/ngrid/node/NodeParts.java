@@ -3,6 +3,7 @@ package io.ngrid.node;
 import io.ngrid.api.DistributedLock;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.Printable;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.SavedContent;
 import io.ngrid.node.backup.ScheduledBackups;
@@ -124,7 +125,7 @@ final class NodeParts implements ScheduledBackups.Host {
         management.ownConditions.add(status -> client.declarations().conditions());
         client.declarations().start(management.auditTrail::audit, this::connectedNodes, timeoutNanos);
         engine.watch().onLocksChanged(state -> locks.changed(state.locks()));
-        engine.onClientAudit(management.auditTrail::audit);
+        engine.onClients(management.auditTrail::audit, this::consumedByClient);
         engine.onCallback(client::enterCallbackThread);
     }
 
@@ -166,6 +167,10 @@ final class NodeParts implements ScheduledBackups.Host {
     @Override
     public boolean canServe() {
         return engine.canServe();
+    }
+
+    private void consumedByClient(String user, String queue) {
+        management.consumers.of(queue, "clients of " + Printable.value(user), System::nanoTime).get().called(System.nanoTime(), 0);
     }
 
     private List<NodeReport> reports() {

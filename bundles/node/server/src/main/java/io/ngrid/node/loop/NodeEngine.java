@@ -488,8 +488,14 @@ public final class NodeEngine implements EventLoopClient.Inbox {
         return transport == null ? 0 : transport.certificateExpiryMillis();
     }
 
-    /** Sets the receiver of the administrative calls of clients. It runs on the callback lane. */
-    public void onClientAudit(Audit.Sink sink) {
+    /**
+     * Sets the receivers of what clients do. They run on the callback lane.
+     *
+     * @param sink gets their administrative calls
+     * @param consumers gets the user of a client, and a queue that it is consuming
+     */
+    public void onClients(Audit.Sink sink, BiConsumer<String, String> consumers) {
+        node.relays.consumers = (user, queue) -> callback.execute(() -> consumers.accept(user, queue));
         node.relays.audit = (actor, action, target, succeeded, result) ->
                 callback.execute(() -> sink.audit(actor, action, target, succeeded, result));
     }

@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,9 @@ final class RelayTraffic implements Relay.Host {
 
     /** Must not block. */
     volatile Audit.Sink audit = (_, _, _, _, _) -> {};
+
+    /** Gets a user and a queue, and must not block. */
+    volatile BiConsumer<String, String> consumers = (_, _) -> {};
 
     private @Nullable NodeId leader;
     private long proxyLink;
@@ -188,5 +192,10 @@ final class RelayTraffic implements Relay.Host {
     @Override
     public void audit(Actor actor, String action, String target, boolean succeeded, String result) {
         audit.audit(actor, action, target, succeeded, result);
+    }
+
+    @Override
+    public void consumes(String user, String queue) {
+        consumers.accept(user, queue);
     }
 }

@@ -74,7 +74,7 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
             return grid;
         } catch (ExecutionException e) {
             grid.close();
-            throw new ConfigurationException(String.valueOf(e.getCause().getMessage()));
+            throw new ConfigurationException(String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()));
         } catch (TimeoutException | InterruptedException e) {
             String reason = grid.reason();
             grid.close();

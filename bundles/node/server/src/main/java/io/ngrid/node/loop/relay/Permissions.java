@@ -234,6 +234,10 @@ final class Permissions {
         onQueue(interest.room() ? Use.SEND : Use.CONSUME, Request.Interest.queueOf(interest.queue()));
     }
 
+    boolean mayConsume(String queue) {
+        return allows(Use.CONSUME, queue);
+    }
+
     boolean mayFollow(ObjectName object) {
         try {
             switch (object.kind()) {

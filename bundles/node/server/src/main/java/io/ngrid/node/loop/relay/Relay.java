@@ -1,6 +1,5 @@
 package io.ngrid.node.loop.relay;
 
-import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.remote.ClientFrame;
 import io.ngrid.node.client.remote.ClientIdentity;
@@ -51,6 +50,9 @@ public final class Relay {
         boolean execute(Runnable task);
 
         long now();
+
+        /** Reports that a client of a user is consuming a queue. It is repeated while that lasts. */
+        void consumes(String user, String queue);
     }
 
     private final Host host;
@@ -227,7 +229,7 @@ public final class Relay {
                 client.silentSinceNanos = host.now();
                 client.socket.read();
             }
-        } catch (IllegalArgumentException | ConfigurationException e) {
+        } catch (RuntimeException e) { // whatever a frame causes, it must not degrade the node
             close(client, Printable.message("the server refuses a frame of the client: " + e.getMessage()), false);
         }
     }
@@ -355,6 +357,9 @@ public final class Relay {
                     .forEach(client ->
                             close(client, "the client sends a large call too slowly, while others wait", false));
             List.copyOf(clients).forEach(client -> check(client, now));
+            if (state != null) {
+                clients.forEach(client -> client.screen.tick(client.permissions, state, now));
+            }
         }
         long next = state == null ? checkNanos : views.publish(state, now, checkNanos);
         for (RelayedClient client : unflushed) {

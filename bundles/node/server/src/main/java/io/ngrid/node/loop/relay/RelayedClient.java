@@ -6,7 +6,6 @@ import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.RelaySocket;
-import io.ngrid.spi.view.Audit;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,15 +72,14 @@ final class RelayedClient {
             RelaySocket socket,
             Consumer<ClientFrame.Hello> onHello,
             ClientLimits limits,
-            Audit.Sink audit,
-            long now) {
+            Relay.Host host, long now) {
         this.id = id;
         this.user = user;
         this.socket = socket;
         this.onHello = onHello;
         frames = new FrameAssembler(limits.frameBytes());
-        audited = new AuditedCalls(user, audit);
-        screen = new RequestScreen(limits, audited, now);
+        audited = new AuditedCalls(user, host);
+        screen = new RequestScreen(limits, audited, new ConsumedQueues(queue -> host.consumes(user, queue), now), now);
         permissions = new Permissions(user, rights);
         sentNanos = now;
     }

@@ -11,6 +11,7 @@ import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.WriteCost;
 import java.util.ArrayList;
@@ -50,14 +51,20 @@ final class RequestScreen {
 
     private final ClientLimits limits;
     private final AuditedCalls audited;
+    private final ConsumedQueues consumed;
     private final Set<WaitList> waitLists = new HashSet<>();
     private long secondNanos;
     private int openings;
 
-    RequestScreen(ClientLimits limits, AuditedCalls audited, long now) {
+    RequestScreen(ClientLimits limits, AuditedCalls audited, ConsumedQueues consumed, long now) {
+ this.consumed = consumed;
         this.audited = audited;
         this.limits = limits;
         secondNanos = now;
+    }
+
+    void tick(Permissions permissions, CatalogView catalog, long now) {
+        consumed.tick(() -> waitLists.stream().filter(list -> !list.room).map(list -> Request.Interest.queueOf(list.name)).filter(permissions::mayConsume), catalog, now);
     }
 
     /** The next leader has no wait lists of this client. */
@@ -82,6 +89,7 @@ final class RequestScreen {
         boolean unchanged = forwarded.size() == received.size();
         for (int i = 0; i < forwarded.size(); i++) {
             audited.forwarded(forwarded.get(i));
+ consumed.forwarded(forwarded.get(i), state);
             operations += forwarded.get(i).operations();
             copies += state.hasSubscriptions() ? copies(forwarded.get(i), state) : 0;
             unchanged = unchanged && forwarded.get(i).equals(received.get(i));

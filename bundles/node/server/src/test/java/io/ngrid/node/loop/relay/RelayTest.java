@@ -254,6 +254,9 @@ class RelayTest implements Relay.Host, RelaySocket {
     public void audit(Actor actor, String action, String target, boolean succeeded, String result) {}
 
     @Override
+ public void consumes(String user, String queue) {}
+
+ @Override
     public void read() {}
 
     @Override
