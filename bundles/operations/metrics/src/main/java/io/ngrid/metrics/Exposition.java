@@ -1,11 +1,13 @@
 package io.ngrid.metrics;
 
 import io.ngrid.spi.admin.Monitoring;
+import io.ngrid.spi.view.LatencyHistogram;
 import io.ngrid.spi.view.NodeStatus;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes all metrics in Prometheus's text format. It reads published figures only, so it never waits for the node. */
@@ -32,6 +34,15 @@ public final class Exposition {
             DataMetrics.collect(monitoring, status, families);
             GatewayMetrics.collect(monitoring.gateways(), families);
         }
+        OutboxMetrics.collect(families);
+        return families.snapshots();
+    }
+
+    /** The metric families of a client. It has none of a node's conditions, so that the alerts about nodes do not match it. */
+    public static MetricSnapshots collectOfClient(boolean connected, List<LatencyHistogram> handlingTimes) {
+        Families families = new Families();
+        families.flag("client_connected", "Whether a node serves this client.", connected);
+        NodeMetrics.handling(handlingTimes, families);
         OutboxMetrics.collect(families);
         return families.snapshots();
     }

@@ -203,10 +203,14 @@ final class NodeMetrics {
                         "peer_ack_duration_seconds",
                         "Latency of the peer's acknowledgements to this node as leader.",
                         Function.identity());
-        out.each(of(all, LatencyHistogram.Kind.HANDLING), handling -> Labels.of("queue", handling.subject()))
+        handling(of(all, LatencyHistogram.Kind.HANDLING), out);
+    }
+
+    static void handling(List<LatencyHistogram> byQueue, Families out) {
+        out.each(byQueue, handling -> Labels.of("queue", handling.subject()))
                 .histogram(
                         "queue_handling_duration_seconds",
-                        "Time that this node's consumers take to settle a delivery.",
+                        "Time that the consumers of this node or client take to settle a delivery.",
                         Function.identity());
     }
 

@@ -10,6 +10,7 @@ import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.client.session.FlowLimits;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.node.metrics.Consumers;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.SizeLimits;
 import io.ngrid.node.state.lock.Locks;
@@ -31,6 +32,8 @@ final class ClientParts implements RemoteEngine.Host {
     /** How long {@link #close} waits for the calls in flight, and for the end of the session. */
     private static final long CLOSE_NANOS = 2_000_000_000L;
 
+    private static final long PRUNE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     final long timeoutNanos;
     final RemoteEngine engine;
     final EventLoopClient client;
@@ -39,6 +42,8 @@ final class ClientParts implements RemoteEngine.Host {
     /** Workers are keyed by the class of their listener. */
     final Workers<Class<?>> workers = new Workers<>();
 
+    final Consumers consumers = new Consumers();
+
     private final CallbackExecutor callbacks;
     private final ListenerThreads listenerThreads;
     private final Lane completions;
@@ -46,6 +51,9 @@ final class ClientParts implements RemoteEngine.Host {
 
     /** The first turn of the event loop precedes the end of the constructor. */
     private volatile boolean started;
+
+    /** Only the event loop uses it. */
+    private long prunedNanos = System.nanoTime();
 
     ClientParts(String user, Dialer dialer, Duration operationTimeout) {
         timeoutNanos = operationTimeout.toNanos();
@@ -63,7 +71,7 @@ final class ClientParts implements RemoteEngine.Host {
                 "completion", _ -> Long.MAX_VALUE, e -> LOG.error("a call could not be completed", Printable.trace(e)));
         completions.execute(client::enterCallbackThread);
         try {
-            loop = lanes.start("loop", now -> started ? engine.tick(now) : Long.MAX_VALUE, this::failed);
+            loop = lanes.start("loop", now -> started ? tick(now) : Long.MAX_VALUE, this::failed);
         } catch (RuntimeException e) {
             completions.stop();
             callbacks.close();
@@ -74,6 +82,14 @@ final class ClientParts implements RemoteEngine.Host {
     void start() {
         started = true;
         loop.wake();
+    }
+
+    private long tick(long now) {
+        if (now - prunedNanos >= PRUNE_NANOS) {
+            prunedNanos = now;
+            var _ = consumers.report("", now); // it discards the idle meters
+        }
+        return engine.tick(now);
     }
 
     private void failed(Throwable failure) {

@@ -27,6 +27,8 @@ import io.ngrid.node.client.remote.Dialer;
 import io.ngrid.node.client.topic.TopicHandle;
 import io.ngrid.node.state.queue.QueueProfile;
 import io.ngrid.runtime.Outboxes;
+import io.ngrid.runtime.worker.Workers;
+import io.ngrid.spi.view.LatencyHistogram;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -47,11 +49,13 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
     private final LockScope locks;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** The relay audits the calls of a client, because only it can be trusted with the user's name. */
-    private final Application application = Application.UNTRACKED;
+    private final Application application;
 
     private RemoteGrid(ClientParts parts) {
         this.parts = parts;
+        // The relay audits the calls of a client, because only it can be trusted with the user's name.
+        application = new Application(
+                Application.UNTRACKED.audit(), queue -> parts.consumers.of(queue, "", System::nanoTime));
         catalog = new CatalogClient(parts.client, parts.timeoutNanos);
         steps = new AtomicSteps(parts.client, parts.timeoutNanos);
         maps = new RemoteMaps(parts.client, parts.timeoutNanos, application.audit(), System::nanoTime);
@@ -171,6 +175,25 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
     public SingletonRegistration singleton(
             String name, Duration lease, Duration shutdownGrace, ClusterSingleton singleton) {
         return locks.singleton(name, lease, shutdownGrace, singleton);
+    }
+
+    /** The times that this client's consumers have taken to settle their deliveries, by queue. */
+    public List<LatencyHistogram> handlingTimes() {
+        return parts.consumers.histograms();
+    }
+
+    /** The workers on this client's queues, each owned by the class of its listener. */
+    public Workers<Class<?>> workers() {
+        return parts.workers;
+    }
+
+    /** Stops all singletons and waits for them. */
+    public void stopSingletons() {
+        parts.locks.stopSingletons();
+    }
+
+    public boolean isClosed() {
+        return closed.get();
     }
 
     @Override
