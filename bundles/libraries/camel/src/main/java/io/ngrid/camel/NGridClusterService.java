@@ -1,7 +1,9 @@
 package io.ngrid.camel;
 
 import io.ngrid.api.DistributedLock;
+import io.ngrid.api.Grid;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.NGridClient;
 import io.ngrid.api.NGridNode;
 import java.time.Duration;
 import java.util.Map;
@@ -37,9 +39,17 @@ public class NGridClusterService extends AbstractCamelClusterService<CamelCluste
      * @param node the node; stopping this service does not close it
      */
     public NGridClusterService(NGridNode node) {
-        this(
-                (name, lease, grace, singleton) -> node.singleton(name, lease, grace, singleton)::close,
-                node.id().toString());
+        this(hostOn(node), node.id().toString());
+    }
+
+    /**
+     * Creates a service whose routes can run until the client closes. Its user needs the permission {@code lock} for the lock of each namespace.
+     *
+     * @param client the client; stopping this service does not close it
+     * @since 1.13
+     */
+    public NGridClusterService(NGridClient client) {
+        this(hostOn(client), client.name());
     }
 
     NGridClusterService(SingletonHost host) {
@@ -49,6 +59,10 @@ public class NGridClusterService extends AbstractCamelClusterService<CamelCluste
     private NGridClusterService(SingletonHost host, String id) {
         super(id);
         this.host = host;
+    }
+
+    private static SingletonHost hostOn(Grid grid) {
+        return (name, lease, grace, singleton) -> grid.singleton(name, lease, grace, singleton)::close;
     }
 
     /**
