@@ -12,7 +12,7 @@
 
   <artifactId>ngrid-spring-boot-starter</artifactId>
   <name>NGrid :: Spring Boot starter</name>
-  <description>Runs a node, with its queues, maps and workers, in Spring Boot 3.5 or 4</description>
+  <description>Runs a node or a client, with its queues, maps and workers, in Spring Boot 3.5 or 4</description>
 
   <properties>
     <!-- The oldest supported Spring Boot, and the versions that it selects. The example orders runs the starter on Spring Boot 4. -->
@@ -48,6 +48,14 @@
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-jmx</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-amqp</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -65,7 +65,7 @@ record ArchitectureRules(String base) {
                     "spring",
                     List.of(
                             "api", "runtime", "spi", "node", "json", "jmx", "metrics", "console", "camel", "outbox",
-                            "testing", "tracing")),
+                            "testing", "tracing", "amqp", "client")),
             Map.entry("examples", List.of("api")),
             Map.entry("demo", List.of())));
 

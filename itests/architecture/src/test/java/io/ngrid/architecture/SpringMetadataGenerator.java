@@ -8,8 +8,11 @@ import io.ngrid.spi.settings.ConfigKey;
 import io.ngrid.spi.settings.ListenerSettings;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SingletonSettings;
+import io.ngrid.spring.keys.AmqpKeys;
+import io.ngrid.spring.keys.ClientKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** Derives the file from which IDEs complete the properties of the Spring Boot starter. It has one line per key, so that changes merge. */
 record SpringMetadataGenerator(GeneratedFiles files) {
@@ -32,7 +35,9 @@ record SpringMetadataGenerator(GeneratedFiles files) {
                     "singleton",
                     "BEAN",
                     "The singletons, by the name of their bean.",
-                    switchable(SingletonSettings.KEYS)));
+                    switchable(SingletonSettings.KEYS)),
+            new Group("amqp.role", "NAME", "The roles of the AMQP server, by name.", AmqpKeys.ROLE),
+            new Group("amqp.user", "NAME", "The users of the AMQP server, by name.", AmqpKeys.USER));
 
     private static List<ConfigKey<?>> switchable(List<ConfigKey<?>> keys) {
         List<ConfigKey<?>> all = new ArrayList<>(keys);
@@ -43,20 +48,23 @@ record SpringMetadataGenerator(GeneratedFiles files) {
     void generate() {
         List<String> properties = new ArrayList<>();
         List<String> hints = new ArrayList<>();
-        NodeSettings.keys().forEach(key -> {
+        BiConsumer<String, ConfigKey<?>> add = (name, key) -> {
             // The default of the data directory is that of Karaf.
-            String byDefault = key.name().equals(NodeSettings.DATA_DIRECTORY) ? "" : key.defaultValue();
-            String meaning = description(key).replaceFirst(" Avoid \\$\\{karaf.*", "");
-            properties.add(property(key.name(), "java.lang.String", meaning, byDefault));
+            String byDefault = name.equals(NodeSettings.DATA_DIRECTORY) ? "" : key.defaultValue();
+            String meaning = description(key).replaceFirst(" (Avoid \\$\\{karaf|With off, the server).*", "");
+            properties.add(property(name, "java.lang.String", meaning, byDefault));
             if (!key.choices().isEmpty()) {
                 hints.add("{\"name\": %s, \"values\": [%s]}"
                         .formatted(
-                                quoted("ngrid." + key.name()),
+                                quoted("ngrid." + name),
                                 key.choices().stream()
                                         .map(choice -> "{\"value\": " + quoted(choice) + "}")
                                         .collect(joining(", "))));
             }
-        });
+        };
+        NodeSettings.keys().forEach(key -> add.accept(key.name(), key));
+        ClientKeys.ALL.forEach(key -> add.accept("client." + key.name(), key));
+        AmqpKeys.SERVER.forEach(key -> add.accept("amqp." + key.name(), key));
         properties.add(property("enabled", "java.lang.Boolean", "Whether the starter is active.", "true"));
         properties.add(property(
                 "test-node", "java.lang.Boolean", "Whether to use the in-memory node of ngrid-testing.", "false"));

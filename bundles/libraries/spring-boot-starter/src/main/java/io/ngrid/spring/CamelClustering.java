@@ -1,5 +1,7 @@
 package io.ngrid.spring;
 
+import io.ngrid.api.Grid;
+import io.ngrid.api.NGridClient;
 import io.ngrid.api.NGridNode;
 import io.ngrid.camel.NGridClusterService;
 import org.apache.camel.CamelContext;
@@ -12,7 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Gives Camel the node's cluster service. */
+/** Gives Camel the cluster service of the node or client. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(
         name = {"org.apache.camel.spring.boot.CamelContextConfiguration", "io.ngrid.camel.NGridClusterService"})
@@ -20,8 +22,10 @@ class CamelClustering {
     /** Without such a bean, Camel ignores {@code camel.clustered.controller.enabled}, and runs the routes on every node. */
     @Bean(destroyMethod = "") // Camel stops it, if it has started it
     @ConditionalOnMissingBean(CamelClusterService.class)
-    NGridClusterService ngridClusterService(NGridNode node) {
-        return new NGridClusterService(node);
+    NGridClusterService ngridClusterService(Grid grid) {
+        return grid instanceof NGridNode node
+                ? new NGridClusterService(node)
+                : new NGridClusterService((NGridClient) grid);
     }
 
     /** Camel's clustered routes look for the service before Camel has added the bean. */

@@ -7,10 +7,13 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Grid;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.SharedMap;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.api.TopicSettings;
 import io.ngrid.json.JsonCodecFactory;
 import io.ngrid.runtime.BundleAware;
@@ -33,21 +36,23 @@ import org.springframework.core.ResolvableType;
  *
  * @param <S> the type of its settings
  */
-record Declaration<S>(Section section, SettingsTable<S> table, S settings, ConfigurableListableBeanFactory beans) {
+record Declaration<S>(
+        Section section, SettingsTable<S> table, S settings, ConfigurableListableBeanFactory beans, boolean onClient) {
     private static final Map<String, Class<?>> FIXED_CONTENT =
             Map.of("string", String.class, "bytes", byte[].class, "ngrid.amqp", AmqpMessage.class);
 
     /** Returns the topics first, because their subscriptions need them. */
-    static List<Declaration<?>> all(GridProperties properties, ConfigurableListableBeanFactory beans) {
+    static List<Declaration<?>> all(
+            GridProperties properties, ConfigurableListableBeanFactory beans, boolean onClient) {
         List<Declaration<?>> all = new ArrayList<>();
         for (Section topic : properties.sections(Group.TOPIC)) {
-            add(all, new Declaration<>(topic, Settings.TOPIC, topic.readFile(Settings.TOPIC::read), beans));
+            add(all, new Declaration<>(topic, Settings.TOPIC, topic.readFile(Settings.TOPIC::read), beans, onClient));
         }
         for (Section queue : properties.sections(Group.QUEUE)) {
-            add(all, new Declaration<>(queue, Settings.QUEUE, queueSettings(queue, all), beans));
+            add(all, new Declaration<>(queue, Settings.QUEUE, queueSettings(queue, all), beans, onClient));
         }
         for (Section map : properties.sections(Group.MAP)) {
-            add(all, new Declaration<>(map, Settings.MAP, map.readFile(Settings.MAP::read), beans));
+            add(all, new Declaration<>(map, Settings.MAP, map.readFile(Settings.MAP::read), beans, onClient));
         }
         return all;
     }
@@ -90,10 +95,22 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
 
     /** The interface of the handle. */
     Class<?> kind() {
+        if (onClient) {
+            return sharedKind();
+        }
         return switch (section.group()) {
             case QUEUE -> DistributedQueue.class;
             case TOPIC -> DistributedTopic.class;
             default -> DistributedMap.class;
+        };
+    }
+
+    /** The interface that the handle has both on a node and on a client. */
+    Class<?> sharedKind() {
+        return switch (section.group()) {
+            case QUEUE -> DistributedQueue.class;
+            case TOPIC -> SharedTopic.class;
+            default -> SharedMap.class;
         };
     }
 
@@ -138,40 +155,42 @@ record Declaration<S>(Section section, SettingsTable<S> table, S settings, Confi
     }
 
     /** Returns a handle without waiting for the cluster. */
-    Object open(NGridNode declaring) {
+    Object open(Grid declaring) {
         S stored = stored();
         if (declaring instanceof BundleAware aware) {
             List<String> keys = section.readFile(table::keysIn);
             var _ = aware.declare(stored, keys, "properties", "the configuration of " + section);
         }
-        NGridNode node = opener(declaring);
+        Grid grid = opener(declaring);
         if (stored instanceof QueueSettings queue) {
-            return node.queue(queue, codec(0));
+            return grid.queue(queue, codec(0));
         }
         return stored instanceof TopicSettings topic
-                ? node.topic(topic, codec(0))
-                : node.map((MapSettings) stored, codec(0), codec(1));
+                ? grid.topic(topic, codec(0))
+                : grid.map((MapSettings) stored, codec(0), codec(1));
     }
 
     /** Creates the object in the cluster. Unlike the node's methods for that, a read respects a deletion by an operator. */
-    void create(NGridNode declaring) {
-        NGridNode node = opener(declaring);
+    void create(Grid declaring) {
+        Grid grid = opener(declaring);
         S stored = stored();
         if (stored instanceof QueueSettings queue) {
-            node.queue(queue, Codecs.bytes()).sizeAsLong();
+            grid.queue(queue, Codecs.bytes()).sizeAsLong();
         } else if (stored instanceof TopicSettings topic) {
             // Preparing a part checks the feature level.
-            var _ = node.topic(topic, Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
-            node.queue(Topics.asQueue(topic), Codecs.bytes()).sizeAsLong();
+            var _ = grid.topic(topic, Codecs.bytes()).publishing(new byte[0], OfferOptions.NONE);
+            grid.queue(Topics.asQueue(topic), Codecs.bytes()).sizeAsLong();
         } else {
-            node.map((MapSettings) stored, Codecs.bytes(), Codecs.bytes()).sizeAsLong();
+            grid.map((MapSettings) stored, Codecs.bytes(), Codecs.bytes()).sizeAsLong();
         }
-        node.catchUp();
+        if (grid instanceof NGridNode node) {
+            node.catchUp();
+        }
     }
 
     /** A wrapper of the node, such as the test node, takes the settings as those of a program, so that deleting a key resets nothing. */
-    private static NGridNode opener(NGridNode node) {
-        return node instanceof BundleAware aware ? aware.forBundle("") : node;
+    private static Grid opener(Grid grid) {
+        return grid instanceof BundleAware aware ? aware.forBundle("") : grid;
     }
 
     /** The cluster knows a renamed class only by its first name. */

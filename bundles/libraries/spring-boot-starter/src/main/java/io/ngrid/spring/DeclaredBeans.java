@@ -1,6 +1,6 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,15 +14,19 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProce
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.env.Environment;
 
 /** Registers a bean for each declared queue, topic and map. */
 final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
     private final GridProperties properties;
+    private final Environment environment;
     private final Map<Declaration<?>, Object> handles = new ConcurrentHashMap<>();
     private List<Declaration<?>> declarations = List.of();
+    private boolean onClient;
 
-    DeclaredBeans(GridProperties properties) {
+    DeclaredBeans(GridProperties properties, Environment environment) {
         this.properties = properties;
+        this.environment = environment;
     }
 
     GridProperties properties() {
@@ -36,7 +40,16 @@ final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
     @Override
     public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
         ConfigurableListableBeanFactory beans = (ConfigurableListableBeanFactory) registry;
-        declarations = Declaration.all(properties, beans);
+        onClient = Clients.isClient(beans);
+        if (onClient) {
+            OnlyOnNodes.refuseProperties(properties, environment);
+        } else if (properties.wantsClient()) {
+            Section client = properties.client();
+            throw client.error(
+                    client.keys().getFirst(),
+                    "configures a client, but the application has a node, as its own bean or from its ahead-of-time build");
+        }
+        declarations = Declaration.all(properties, beans, onClient);
         for (Declaration<?> declared : declarations) {
             ResolvableType type = declared.type();
             RootBeanDefinition definition = new RootBeanDefinition(Handle.class);
@@ -55,8 +68,8 @@ final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (!declarations.isEmpty() && beans instanceof DefaultListableBeanFactory factory) {
-            factory.setAutowireCandidateResolver(new SelectionByName(factory, declarations));
+        if ((onClient || !declarations.isEmpty()) && beans instanceof DefaultListableBeanFactory factory) {
+            factory.setAutowireCandidateResolver(new SelectionByName(factory, declarations, onClient));
         }
     }
 
@@ -64,7 +77,7 @@ final class DeclaredBeans implements BeanDefinitionRegistryPostProcessor {
     Object handle(Declaration<?> declared) {
         Object handle = handles.get(declared);
         if (handle == null) { // not computeIfAbsent, because the bean of a codec may inject another handle
-            handle = declared.open(declared.beans().getBean(NGridNode.class));
+            handle = declared.open(declared.beans().getBean(Grid.class));
             handles.put(declared, handle);
         }
         return handle;

@@ -1,7 +1,8 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import io.ngrid.node.client.ListenerHost;
+import io.ngrid.node.remote.RemoteGrid;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.view.HealthCheck;
@@ -33,7 +34,7 @@ final class GridLifecycle
      */
     private static final int PHASE = DEFAULT_PHASE - 1536;
 
-    private final NGridNode node;
+    private final Grid grid;
     private final List<Declaration<?>> declarations;
     private final Jobs source;
     private final ApplicationContext context;
@@ -45,8 +46,8 @@ final class GridLifecycle
     private volatile boolean declaredBeforeStop;
     private boolean ready; // guarded by lock
 
-    GridLifecycle(NGridNode node, List<Declaration<?>> declarations, Jobs source, ApplicationContext context) {
-        this.node = node;
+    GridLifecycle(Grid grid, List<Declaration<?>> declarations, Jobs source, ApplicationContext context) {
+        this.grid = grid;
         this.declarations = declarations;
         this.source = source;
         this.context = context;
@@ -70,8 +71,8 @@ final class GridLifecycle
     @Override
     public void start() {
         synchronized (lock) {
-            Steps started = Steps.start(node);
-            declarations.forEach(declared -> started.add(declared.section(), () -> declared.create(node)));
+            Steps started = Steps.start(grid);
+            declarations.forEach(declared -> started.add(declared.section(), () -> declared.create(grid)));
             jobs.forEach(job -> started.add(job.section(), job.prepare()));
             steps = started;
             if (ready) {
@@ -132,11 +133,8 @@ final class GridLifecycle
             }
             List<Runnable> actions = new ArrayList<>(stops);
             stops.clear();
-            boolean ownsNode =
-                    closing && context.getBeanNamesForType(NGridNode.class).length > 0; // otherwise a parent does
-            if (ownsNode && node instanceof ListenerHost host) { // the application may have started some itself
-                actions.add(() -> host.workers().close(listener -> true));
-                actions.add(host::stopSingletons);
+            if (closing && context.getBeanNamesForType(Grid.class).length > 0) { // otherwise a parent owns it
+                actions.addAll(stopsOfAllJobs());
             }
             // Concurrently, so that the grace periods overlap.
             List<Thread> threads = actions.stream()
@@ -145,6 +143,15 @@ final class GridLifecycle
             threads.forEach(Thread::start);
             threads.forEach(Uninterruptibly::join);
         }
+    }
+
+    /** The application may have started workers and singletons itself. */
+    private List<Runnable> stopsOfAllJobs() {
+        return switch (grid) {
+            case ListenerHost node -> List.of(() -> node.workers().close(_ -> true), node::stopSingletons);
+            case RemoteGrid client -> List.of(() -> client.workers().close(_ -> true), client::stopSingletons);
+            default -> List.of();
+        };
     }
 
     /** Spring does not stop this bean if a listener fails the refresh. */

@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.node.settings.DataFiles;
 import io.ngrid.node.settings.NodeSettings;
 import io.ngrid.spi.settings.Value;
+import io.ngrid.spring.keys.ClientKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +35,8 @@ import org.springframework.core.env.Environment;
  * {@code capacity} is both a key and the parent of {@code capacity.bytes}.
  */
 final class GridProperties {
-    private static final Pattern DECLARATION = Pattern.compile("(\\w+)(?:\\.([^.\\[]+)|\\.?\\[([^]]+)])\\.(.+)");
+    private static final Pattern DECLARATION =
+            Pattern.compile("((?i:amqp\\.)?+\\w+)(?:\\.([^.\\[]+)|\\.?\\[([^]]+)])\\.(.+)");
 
     private record Target(Section section, String key) {
         String name() {
@@ -43,7 +45,11 @@ final class GridProperties {
     }
 
     private final Environment environment;
-    private final List<Section> sections = new ArrayList<>(List.of(new Section(Group.NODE, "")));
+    private final List<Section> unlabelled = Stream.of(Group.values())
+            .filter(group -> !group.isLabelled())
+            .map(group -> new Section(group, ""))
+            .toList();
+    private final List<Section> sections = new ArrayList<>(unlabelled);
     private final List<String> errors = new ArrayList<>();
     private final List<Property> unknown = new ArrayList<>();
 
@@ -81,6 +87,7 @@ final class GridProperties {
         }
         String label = Objects.requireNonNullElse(parts.group(2), parts.group(3));
         return Group.of(property.path())
+                .filter(Group::isLabelled)
                 .flatMap(group -> group.key(parts.group(4)).map(key -> new Target(new Section(group, label), key)));
     }
 
@@ -89,7 +96,7 @@ final class GridProperties {
         Optional<Target> parsed = parsed(property);
         if (property.variable() || parsed.isEmpty()) {
             String name = Group.relaxed("ngrid" + property.path());
-            return targets(property.variable() ? sections : List.of(node()))
+            return targets(property.variable() ? sections : unlabelled)
                     .filter(target -> Group.relaxed(target.name()).equals(name))
                     .toList();
         }
@@ -147,6 +154,10 @@ final class GridProperties {
                     .ifBound(items -> target.section().put(target.key(), String.join(",", items), origin));
         } catch (BindException e) {
             Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
+            if (target.key().equals(ClientKeys.PASSWORD)) { // the cause repeats the value
+                errors.add(origin + ": " + target.name() + " must be one value, whose placeholders can be resolved");
+                return;
+            }
             errors.add(origin + ": " + target.name() + " is not allowed: " + cause.getMessage()
                     + (cause instanceof IllegalArgumentException ? "" : " Number the items from 0, without a gap."));
         }
@@ -185,7 +196,7 @@ final class GridProperties {
                 .warn("{} is ignored, because it is no key of the node, or of a declaration with a codec", property));
     }
 
-    /** Whether the application has no property for a node, not even a misspelt one. */
+    /** Whether the application has no property for the starter, not even a misspelt one. */
     boolean isEmpty() {
         return errors.isEmpty()
                 && targets(sections).noneMatch(target -> target.section().has(target.key()));
@@ -193,6 +204,31 @@ final class GridProperties {
 
     Section node() {
         return sections.getFirst();
+    }
+
+    Section client() {
+        return sections(Group.CLIENT).getFirst();
+    }
+
+    Section amqp() {
+        return sections(Group.AMQP).getFirst();
+    }
+
+    /** A test node replaces the client that the application has in production. */
+    boolean wantsClient() {
+        return !client().keys().isEmpty() && !node().flag(Group.TEST_NODE, false);
+    }
+
+    /** The sections of the AMQP server, its roles and its users that have a value. */
+    List<Section> amqpSections() {
+        return Stream.of(Group.AMQP, Group.AMQP_ROLE, Group.AMQP_USER)
+                .flatMap(group -> sections(group).stream())
+                .filter(section -> !section.keys().isEmpty())
+                .toList();
+    }
+
+    List<String> passwords() {
+        return sections.stream().flatMap(section -> section.password().stream()).toList();
     }
 
     List<Section> sections(Group group) {

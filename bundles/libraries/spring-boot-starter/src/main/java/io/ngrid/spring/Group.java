@@ -8,15 +8,22 @@ import io.ngrid.spi.settings.Setting;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.settings.SettingsTable;
 import io.ngrid.spi.settings.SingletonSettings;
+import io.ngrid.spring.keys.AmqpKeys;
+import io.ngrid.spring.keys.ClientKeys;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A kind of properties. It has the keys of the corresponding file or service in Karaf. */
+/** A kind of properties. It has the keys of the corresponding file or service in Karaf, if there is one. */
 enum Group {
     NODE(Stream.concat(NodeSettings.keys().map(ConfigKey::name), Stream.of(Group.TEST_NODE, Group.ENABLED))),
+    CLIENT(ClientKeys.ALL.stream().map(ConfigKey::name)),
+    AMQP(AmqpKeys.SERVER.stream().map(ConfigKey::name)),
+    AMQP_ROLE(AmqpKeys.ROLE.stream().map(ConfigKey::name)),
+    AMQP_USER(AmqpKeys.USER.stream().map(ConfigKey::name)),
     TOPIC(keys(Settings.TOPIC)),
     QUEUE(keys(Settings.QUEUE)),
     MAP(keys(Settings.MAP)),
@@ -41,15 +48,20 @@ enum Group {
         return Stream.concat(Stream.of("name"), table.all().stream().map(Setting::key));
     }
 
-    /** Returns the group whose word begins a property without its prefix. */
+    /** Returns the group with the longest word that begins a property without its prefix. */
     static Optional<Group> of(String path) {
         return Stream.of(values())
-                .filter(group -> group != NODE && group.word().equalsIgnoreCase(path.split("[.\\[]", 2)[0]))
-                .findFirst();
+                .filter(group -> group != NODE && path.matches("(?is)" + Pattern.quote(group.word()) + "([.\\[].*)?"))
+                .max(Comparator.comparingInt(group -> group.word().length()));
     }
 
     List<String> keys() {
         return keys;
+    }
+
+    /** Whether it has any number of sections, whose labels follow its word. The other groups have exactly one. */
+    boolean isLabelled() {
+        return this != NODE && this != CLIENT && this != AMQP;
     }
 
     boolean isDurable() {
@@ -58,7 +70,7 @@ enum Group {
 
     /** The word that follows {@code ngrid.} in the properties of all groups but the node's. */
     String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
     /** Returns the key of the table that the end of a property stands for. */
@@ -75,12 +87,22 @@ enum Group {
 
     /** Describes the properties that could replace an unknown one. */
     static String hint(String path) {
-        return of(path).map(group ->
-                        "allowed: ngrid.%1$s.NAME.KEY, or ngrid.%1$s[NAME].KEY for a name with a dot, with the keys %2$s"
-                                .formatted(group.word(), group.allowed()))
-                .orElse(
-                        "allowed: ngrid.KEY with the keys " + NODE.allowed()
-                                + ", and ngrid.GROUP.NAME.KEY with the groups queue, topic, map, schedule, worker and singleton");
+        return "allowed: " + of(path).orElse(NODE).forms();
+    }
+
+    private String forms() {
+        return switch (this) {
+            case NODE ->
+                "ngrid.KEY with the keys " + allowed() + ", ngrid.client.KEY, ngrid.amqp.KEY, and ngrid.GROUP.NAME.KEY"
+                        + " with the groups queue, topic, map, schedule, worker and singleton";
+            case CLIENT -> "ngrid.client.KEY with the keys " + allowed();
+            case AMQP ->
+                "ngrid.amqp.user.NAME.KEY, ngrid.amqp.role.NAME.PERMISSION, and ngrid.amqp.KEY with the keys "
+                        + allowed();
+            default ->
+                "ngrid.%1$s.NAME.KEY, or ngrid.%1$s[NAME].KEY for a name with a dot, with the keys %2$s"
+                        .formatted(word(), allowed());
+        };
     }
 
     String allowed() {

@@ -3,10 +3,10 @@ package io.ngrid.spring;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.DistributedTopic;
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.node.schedule.Definition;
 import io.ngrid.node.schedule.ScheduleFile;
 import io.ngrid.node.schedule.Scheduler;
@@ -38,14 +38,14 @@ final class Jobs {
         }
     }
 
-    private final NGridNode node;
+    private final Grid grid;
     private final DeclaredBeans beans;
     private final GridProperties properties;
     private final List<Declaration<?>> declarations;
     private final ApplicationContext context;
 
-    Jobs(NGridNode node, DeclaredBeans beans, ApplicationContext context) {
-        this.node = node;
+    Jobs(Grid grid, DeclaredBeans beans, ApplicationContext context) {
+        this.grid = grid;
         this.beans = beans;
         this.properties = beans.properties();
         this.declarations = beans.declarations();
@@ -59,6 +59,7 @@ final class Jobs {
         properties.sections(Group.WORKER).forEach(section -> jobs.add(worker(section)));
         properties.sections(Group.SINGLETON).forEach(section -> jobs.add(singleton(section)));
         properties.sections(Group.SCHEDULE).forEach(section -> jobs.add(schedule(section)));
+        context.getBeanProvider(AmqpPort.class).ifAvailable(port -> jobs.add(port.job()));
         logUnused(Group.WORKER, QueueListener.class, "ngrid.worker.{}.queue");
         logUnused(Group.SINGLETON, ClusterSingleton.class, "ngrid.singleton.{}.name");
         return jobs;
@@ -82,8 +83,8 @@ final class Jobs {
         }
         Declaration<?> topic = Declaration.find(declarations, Group.TOPIC, wanted.name())
                 .orElseThrow(() -> undeclared(section, ListenerSettings.TOPIC, Group.TOPIC, wanted.name()));
-        DistributedTopic<?> handle = (DistributedTopic<?>) beans.handle(topic);
-        return new Subscriber(section, node, handle, topic.codec(0), settings, listener).job();
+        SharedTopic<?> handle = (SharedTopic<?>) beans.handle(topic);
+        return new Subscriber(section, grid, handle, topic.codec(0), settings, listener).job();
     }
 
     /** Creates the bean of a job now, so that an error fails the start. A job that is turned off needs none. */
@@ -119,7 +120,7 @@ final class Jobs {
                                 && name.equals(Objects.requireNonNullElse(
                                         queue.deliveries().deadLetters(), queue.name() + ".dlq")))
                         .findFirst()
-                        .map(source -> node.queue(name, source.codec(0))))
+                        .map(source -> grid.queue(name, source.codec(0))))
                 .orElseThrow(() -> undeclared(section, ListenerSettings.QUEUE, Group.QUEUE, name));
     }
 
@@ -138,7 +139,7 @@ final class Jobs {
                 section,
                 () -> {},
                 steps ->
-                        node.singleton(settings.name(), settings.lease(), settings.shutdownGrace(), bean.get())::close);
+                        grid.singleton(settings.name(), settings.lease(), settings.shutdownGrace(), bean.get())::close);
     }
 
     private Job schedule(Section section) {
@@ -146,7 +147,7 @@ final class Jobs {
         return new Job(
                 section,
                 () -> {},
-                steps -> ((Scheduler.Host) node).scheduler().register(definition, section.toString(), false)::close);
+                steps -> ((Scheduler.Host) grid).scheduler().register(definition, section.toString(), false)::close);
     }
 
     private <T> T bean(Section section, Class<T> type) {

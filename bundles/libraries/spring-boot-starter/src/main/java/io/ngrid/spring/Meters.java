@@ -7,9 +7,6 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.ngrid.jmx.NGridManagement;
-import io.ngrid.metrics.Exposition;
-import io.ngrid.spi.admin.Monitoring;
 import io.ngrid.spi.callback.TaskTimer;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
@@ -25,14 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
 
 /**
- * Mirrors the node's metric families as meters. Micrometer cannot ask for the current series at a scrape, so a timer adds and removes them,
+ * Mirrors the metric families of the node or client as meters. Micrometer cannot ask for the current series at a scrape, so a timer adds and removes them,
  * and updates their values. Thread-safe.
  */
 final class Meters implements MeterBinder, AutoCloseable {
@@ -44,8 +40,8 @@ final class Meters implements MeterBinder, AutoCloseable {
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static class Setup {
         @Bean
-        Meters ngridMeters(NGridManagement management) {
-            return new Meters(management);
+        Meters ngridMeters(GridStatus status) {
+            return new Meters(status);
         }
     }
 
@@ -53,7 +49,7 @@ final class Meters implements MeterBinder, AutoCloseable {
 
     private record Sample(MetricSnapshot family, DataPointSnapshot point) {}
 
-    private final NGridManagement management;
+    private final GridStatus status;
     private final TaskTimer timer = new TaskTimer("ngrid-spring-meters");
     private volatile Map<Series, Sample> samples = Map.of();
     private volatile boolean closed;
@@ -62,8 +58,8 @@ final class Meters implements MeterBinder, AutoCloseable {
     private final Map<MeterRegistry, Map<Series, Meter>> registered = new IdentityHashMap<>();
     private final Map<MeterRegistry, Histograms> histograms = new IdentityHashMap<>();
 
-    private Meters(NGridManagement management) {
-        this.management = management;
+    private Meters(GridStatus status) {
+        this.status = status;
     }
 
     @Override
@@ -81,11 +77,7 @@ final class Meters implements MeterBinder, AutoCloseable {
     }
 
     private synchronized void update() {
-        mirror(Exposition.collect(monitoring()));
-    }
-
-    private @Nullable Monitoring monitoring() {
-        return closed ? null : HealthIndicators.monitoring(management);
+        mirror(status.metrics());
     }
 
     private void mirror(MetricSnapshots families) {
@@ -122,8 +114,9 @@ final class Meters implements MeterBinder, AutoCloseable {
         for (Label label : series.labels()) {
             tags = tags.and(label.getName(), label.getValue());
         }
-        if (name.equals("ngrid.node.running")) { // a last scrape or push must not show a closed node as running
-            return Gauge.builder(name, () -> monitoring() == null ? 0 : 1)
+        // A last scrape or push must not show a closed node as running, or a closed client as connected.
+        if (name.equals("ngrid.node.running") || name.equals("ngrid.client.connected")) {
+            return Gauge.builder(name, () -> !closed && status.isUp() ? 1 : 0)
                     .description(help)
                     .tags(tags)
                     .register(registry);

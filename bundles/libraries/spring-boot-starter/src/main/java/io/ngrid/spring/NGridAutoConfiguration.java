@@ -1,6 +1,7 @@
 package io.ngrid.spring;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridNode;
 import io.ngrid.jmx.NGridManagement;
 import java.lang.management.ManagementFactory;
@@ -20,7 +21,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Gives the application's node its queues, topics, maps, schedules, workers and singletons, and connects it to JMX, Actuator, OpenTelemetry and Camel.
+ * Gives the application's node or client its queues, topics, maps, schedules, workers and singletons, and connects it to JMX, Actuator, OpenTelemetry and Camel.
  *
  * @since 1.11
  */
@@ -28,13 +29,15 @@ import org.springframework.core.env.Environment;
         after = NGridNodeAutoConfiguration.class,
         beforeName = "org.apache.camel.spring.boot.cluster.ClusteredRouteControllerAutoConfiguration")
 @Conditional(NGridNodeAutoConfiguration.IsEnabled.class)
-@ConditionalOnSingleCandidate(NGridNode.class)
+@ConditionalOnSingleCandidate(Grid.class)
 @ConditionalOnMissingBean(GridLifecycle.class) // a child context inherits the properties, which its parent has applied
 @Import({
+    AmqpPort.Setup.class,
     HealthIndicators.Boot3.class,
     HealthIndicators.Boot4.class,
     ListenerAdvice.class,
     Meters.Setup.class,
+    Passwords.class,
     Traces.class,
     CamelClustering.class
 })
@@ -45,17 +48,25 @@ public final class NGridAutoConfiguration {
     static DeclaredBeans ngridDeclaredBeans(Environment environment) {
         GridProperties properties = new GridProperties(environment).checked();
         properties.logIgnored();
-        return new DeclaredBeans(properties);
+        return new DeclaredBeans(properties, environment);
     }
 
     @Bean
     @Lazy(false)
-    GridLifecycle ngridLifecycle(NGridNode node, DeclaredBeans beans, ApplicationContext context) {
-        return new GridLifecycle(node, beans.declarations(), new Jobs(node, beans, context), context);
+    GridLifecycle ngridLifecycle(Grid grid, DeclaredBeans beans, ApplicationContext context) {
+        return new GridLifecycle(grid, beans.declarations(), new Jobs(grid, beans, context), context);
+    }
+
+    @Bean
+    GridStatus ngridStatus(Grid grid, ObjectProvider<NGridManagement> management) {
+        return grid instanceof NGridNode node
+                ? new GridStatus.OfNode(node, management.getObject())
+                : new GridStatus.OfClient(grid);
     }
 
     @Bean
     @Lazy(false)
+    @Conditional(Clients.OnNode.class)
     @ConditionalOnMissingBean
     NGridManagement ngridManagement(NGridNode node, ObjectProvider<MBeanServer> servers, Environment environment) {
         // Spring Boot's own default is false, but operators need the MBeans.

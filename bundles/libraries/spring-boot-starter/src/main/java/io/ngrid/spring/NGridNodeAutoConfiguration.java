@@ -1,6 +1,8 @@
 package io.ngrid.spring;
 
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Grid;
+import io.ngrid.api.NGridClient;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
@@ -24,8 +26,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Starts a node from the properties {@code ngrid.*}, unless the application has none, sets {@code ngrid.enabled} to false, or has its own
- * bean of the type {@link NGridNode}.
+ * Starts a node or a client from the properties {@code ngrid.*}, unless the application has none, sets {@code ngrid.enabled} to false, or has its own
+ * bean of the type {@link Grid}.
  *
  * @since 1.11
  */
@@ -35,19 +37,9 @@ public final class NGridNodeAutoConfiguration {
     NGridNodeAutoConfiguration() {}
 
     @Bean
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean(Grid.class)
     NGridNode ngridNode(Environment environment) {
-        if (!isEnabled(environment)) {
-            throw new ConfigurationException(
-                    "ngrid.enabled must have the same value as in the ahead-of-time build, which has decided that a node starts");
-        }
-        if (wantsTestNode(environment)) {
-            throw new ConfigurationException(
-                    "ngrid.test-node is true, but the test node is missing: add the dependency io.ngrid:ngrid-testing"
-                            + (AotDetector.useGeneratedArtifacts()
-                                    ? ", and set the property in the ahead-of-time build too"
-                                    : ""));
-        }
+        requireProduction(environment);
         NGridConfig.Builder builder = NGridConfig.builder();
         configure(builder, environment, key -> true);
         NGridConfig config = builder.build();
@@ -57,6 +49,21 @@ public final class NGridNodeAutoConfiguration {
                 "add ngrid.data.directory = /var/lib/ngrid to application.properties, or set the variable"
                         + " NGRID_DATA_DIRECTORY=/var/lib/ngrid. In a test, set ngrid.test-node = true");
         return NGridNodes.start(config);
+    }
+
+    /** The conditions have excluded both cases, unless the test node is missing or an ahead-of-time build has evaluated them. */
+    private static void requireProduction(Environment environment) {
+        if (!isEnabled(environment)) {
+            throw new ConfigurationException(
+                    "ngrid.enabled must have the same value as in the ahead-of-time build, which has decided that a node or client starts");
+        }
+        if (wantsTestNode(environment)) {
+            throw new ConfigurationException(
+                    "ngrid.test-node is true, but the test node is missing: add the dependency io.ngrid:ngrid-testing"
+                            + (AotDetector.useGeneratedArtifacts()
+                                    ? ", and set the property in the ahead-of-time build too"
+                                    : ""));
+        }
     }
 
     private static void configure(NGridConfig.Builder config, Environment environment, Predicate<String> applies) {
@@ -82,7 +89,7 @@ public final class NGridNodeAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(TestNode.class)
     @Conditional(WantsTestNode.class)
-    @ConditionalOnMissingBean(NGridNode.class)
+    @ConditionalOnMissingBean(Grid.class)
     static class Testing {
         /** The test node is alone and has no files, so the deployed values of these keys must not reach it. */
         private static final String OF_DEPLOYMENTS = "peers|replication\\.quorum|promote|backup\\..*|tls\\..*";
@@ -95,6 +102,24 @@ public final class NGridNodeAutoConfiguration {
         @Bean(destroyMethod = "")
         NGridNode ngridNodeOfTest(TestNode testNode) {
             return testNode.node();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(WantsClient.class)
+    @ConditionalOnMissingBean(Grid.class)
+    static class Client {
+        @Bean
+        NGridClient ngridClient(Environment environment) {
+            requireProduction(environment);
+            return Clients.start(new GridProperties(environment).checked().client());
+        }
+    }
+
+    static final class WantsClient implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return new GridProperties(context.getEnvironment()).wantsClient();
         }
     }
 

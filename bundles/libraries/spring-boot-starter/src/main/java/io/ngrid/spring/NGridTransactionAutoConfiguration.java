@@ -1,6 +1,6 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -43,11 +43,11 @@ public final class NGridTransactionAutoConfiguration {
         /** It is never lazy, because the rows of an earlier run must not wait for the first request. */
         @Bean
         @Lazy(false)
-        @ConditionalOnBean(NGridNode.class)
+        @ConditionalOnBean(Grid.class)
         @ConditionalOnMissingBean
         @DependsOnDatabaseInitialization
-        TransactionalOutbox ngridOutbox(NGridNode node, DataSource dataSource) {
-            return new TransactionalOutbox(node, dataSource);
+        TransactionalOutbox ngridOutbox(Grid grid, DataSource dataSource) {
+            return new TransactionalOutbox(grid, dataSource);
         }
     }
 }

@@ -5,14 +5,18 @@ import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.SettingException;
 import io.ngrid.spi.settings.TypingMistakes;
 import io.ngrid.spi.settings.Value;
+import io.ngrid.spring.keys.ClientKeys;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 
-/** The properties of the node, or of one queue, topic, map, schedule, worker or singleton. */
+/** The properties of the node, the client or the AMQP server, or of one of the things that have a name, such as a queue or a worker. */
 final class Section {
     private final Group group;
     private final String label;
@@ -20,7 +24,7 @@ final class Section {
     private final Map<String, @Nullable String> origins = new HashMap<>();
     private boolean toleratesMistakes = true;
 
-    /** @param label the part of the properties between the group and the key; empty for the node */
+    /** @param label the part of the properties between the group and the key; empty if the group has no labels */
     Section(Group group, String label) {
         this.group = group;
         this.label = label;
@@ -54,6 +58,24 @@ final class Section {
         return values.containsKey(key);
     }
 
+    /** The keys that have a value, in the order of the group. */
+    List<String> keys() {
+        return group.keys().stream().filter(this::has).toList();
+    }
+
+    /** Returns a value as it is written. Unlike a parser, this method removes no quotes, and puts no value into an error. */
+    String required(String key) {
+        String value = values.getOrDefault(key, "");
+        if (value.isEmpty()) {
+            throw error(key, "needs a value");
+        }
+        return value;
+    }
+
+    Optional<String> password() {
+        return Optional.ofNullable(values.get(ClientKeys.PASSWORD)).filter(Predicate.not(String::isEmpty));
+    }
+
     void put(String key, String value, @Nullable String origin) {
         values.put(key, value);
         origins.put(key, origin);
@@ -66,7 +88,7 @@ final class Section {
     /** Applies a parser of Karaf's files. The label is the default of the key {@code name}. */
     <T> T readFile(Function<ConfigFile, T> parser) {
         return read(given -> {
-            if (group != Group.NODE) {
+            if (group.isLabelled()) {
                 given.putIfAbsent("name", label);
             }
             return parser.apply(ConfigFile.verbatim(given, toleratesMistakes));
@@ -85,7 +107,8 @@ final class Section {
                 return parser.apply(new HashMap<>(given));
             } catch (SettingException e) {
                 String first = problems.putIfAbsent(e.key(), e.problem());
-                if (first != null || TypingMistakes.isCauseOf(e)) {
+                boolean isIso = given.getOrDefault(e.key(), "").startsWith("PT"); // there, M can only mean minutes
+                if (first != null || (TypingMistakes.isCauseOf(e) && !isIso)) {
                     throw error(e.key(), first == null ? e.problem() : first);
                 }
                 given.computeIfPresent(e.key(), (key, text) -> translated(text));
@@ -111,15 +134,21 @@ final class Section {
     }
 
     ConfigurationException error(String key, String problem) {
+        return new ConfigurationException(describe(key, problem));
+    }
+
+    /** Puts the origin and the name of a property before the description of its problem. */
+    String describe(String key, String problem) {
         String origin = origins.get(key);
-        return new ConfigurationException((origin == null ? "" : origin + ": ") + property(key) + " " + problem);
+        return (origin == null ? "" : origin + ": ") + property(key) + " " + problem;
     }
 
     /** The common prefix of the properties. */
     @Override
     public String toString() {
-        return group == Group.NODE
-                ? "ngrid"
-                : "ngrid." + group.word() + (label.matches("[\\w-]+") ? "." + label : "[" + label + "]");
+        if (!group.isLabelled()) {
+            return group == Group.NODE ? "ngrid" : "ngrid." + group.word();
+        }
+        return "ngrid." + group.word() + (label.matches("[\\w-]+") ? "." + label : "[" + label + "]");
     }
 }

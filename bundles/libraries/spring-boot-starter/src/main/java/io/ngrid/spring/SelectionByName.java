@@ -30,8 +30,10 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
     private final DefaultListableBeanFactory beans;
     private final AutowireCandidateResolver previous;
     private final List<Declaration<?>> declarations;
+    private final boolean onClient;
 
-    SelectionByName(DefaultListableBeanFactory beans, List<Declaration<?>> declarations) {
+    SelectionByName(DefaultListableBeanFactory beans, List<Declaration<?>> declarations, boolean onClient) {
+        this.onClient = onClient;
         this.beans = beans;
         this.previous = beans.getAutowireCandidateResolver();
         this.declarations = declarations;
@@ -50,7 +52,8 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
         if (named.isPresent() && named.get().fits(point.getResolvableType())) {
             return bean.matchesName(named.get().beanName());
         }
-        if (named.isPresent() && wanted == named.get().kind()) {
+        if (named.isPresent()
+                && (wanted == named.get().kind() || wanted == named.get().sharedKind())) {
             // Another queue with the requested type arguments is not the one that was meant.
             if (point.isRequired() && written(point).toClass() == wanted) {
                 throw new ConfigurationException(
@@ -136,8 +139,12 @@ final class SelectionByName extends ContextAnnotationAutowireCandidateResolver {
         return previous.getLazyResolutionProxyIfNecessary(point, beanName);
     }
 
+    /** Spring calls this method for every injection, even if no bean is a candidate. */
     @Override
     public @Nullable Object getSuggestedValue(DependencyDescriptor point) {
+        if (onClient) {
+            OnlyOnNodes.refuseInjection(point, beans);
+        }
         return previous.getSuggestedValue(point);
     }
 

@@ -1,6 +1,6 @@
 package io.ngrid.spring;
 
-import io.ngrid.api.NGridNode;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs actions that need the cluster, in their order, as soon as the node can serve. The application can therefore start without a quorum.
+ * Runs actions that need the cluster, in their order, as soon as the node or client can serve. The application can therefore start without a quorum.
  * An action that the cluster refuses is repeated later, and does not hold up the others. Thread-safe.
  */
 final class Steps {
@@ -39,18 +39,18 @@ final class Steps {
         }
     }
 
-    private final NGridNode node;
+    private final Grid grid;
     private final Queue<Step> open = new ConcurrentLinkedQueue<>();
     private final Object running = new Object();
     private final Thread thread = Threads.daemon("ngrid-spring-steps", this::repeat);
     private volatile boolean closed;
 
-    private Steps(NGridNode node) {
-        this.node = node;
+    private Steps(Grid grid) {
+        this.grid = grid;
     }
 
-    static Steps start(NGridNode node) {
-        Steps steps = new Steps(node);
+    static Steps start(Grid grid) {
+        Steps steps = new Steps(grid);
         steps.thread.start();
         return steps;
     }
@@ -90,9 +90,9 @@ final class Steps {
         }
     }
 
-    /** Runs the actions on the calling thread. It returns immediately if the node cannot serve. */
+    /** Runs the actions on the calling thread. It returns immediately if the node or client cannot serve. */
     void runDue() {
-        if (!node.canServe()) {
+        if (!grid.canServe()) {
             return;
         }
         synchronized (running) {
@@ -115,7 +115,7 @@ final class Steps {
         } catch (NoQuorumException | OutcomeUnknownException | OverloadedException e) {
             return false;
         } catch (RuntimeException | LinkageError e) {
-            if (closed || !node.canServe()) {
+            if (closed || !grid.canServe()) {
                 return false;
             }
             if (step.retrySeconds == 0) {

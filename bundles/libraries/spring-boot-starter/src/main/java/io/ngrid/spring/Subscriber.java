@@ -4,14 +4,17 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Grid;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.api.TemporaryQueue;
 import io.ngrid.runtime.BundleAware;
+import io.ngrid.runtime.Outboxes;
 import io.ngrid.spi.callback.Threads;
 import io.ngrid.spi.callback.Uninterruptibly;
 import io.ngrid.spi.settings.ListenerSettings;
@@ -28,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /** The worker of a listener that names a topic. */
 record Subscriber(
         Section section,
-        NGridNode node,
-        DistributedTopic<?> topic,
+        Grid grid,
+        SharedTopic<?> topic,
         Codec<?> codec,
         ListenerSettings settings,
         Supplier<QueueListener<Object>> listener) {
@@ -50,7 +53,7 @@ record Subscriber(
     /** A worker without a filter keeps the one that the cluster has, unless the worker had declared it. */
     private DistributedQueue<?> durable(String name) {
         String queue = Topics.queueName(topic.name(), name);
-        if (node instanceof BundleAware aware) {
+        if (grid instanceof BundleAware aware) {
             HeaderFilter filter = wanted().filter();
             QueueSettings subscribed = QueueSettings.of(queue, codec.name())
                     .with(DeliverySettings.UNSET.withTopic(topic.name()).withFilter(filter));
@@ -60,17 +63,21 @@ record Subscriber(
                     filter == null ? List.of() : List.of("filter"),
                     section.toString(),
                     "the configuration of " + section);
-            DistributedQueue<?> handle = node.queue(queue, codec);
+            DistributedQueue<?> handle = grid.queue(queue, codec);
             var _ = handle.sizeAsLong(); // a first call waits for the declaration
             return handle;
         }
-        node.catchUp();
-        Optional<HeaderFilter> stored = node.queueSettings(queue)
+        if (grid instanceof NGridNode node) {
+            node.catchUp();
+        } else if (grid instanceof Outboxes.Destinations client) {
+            var _ = client.receiversOf(queue); // a client knows only the queues that it has asked for
+        }
+        Optional<HeaderFilter> stored = grid.queueSettings(queue)
                 .map(QueueSettings::deliveries)
                 .filter(deliveries -> topic.name().equals(deliveries.topic()))
                 .map(deliveries -> Objects.requireNonNullElse(deliveries.filter(), HeaderFilter.ALL));
         HeaderFilter filter = Objects.requireNonNullElse(wanted().filter(), stored.orElse(HeaderFilter.ALL));
-        return stored.equals(Optional.of(filter)) ? node.queue(queue, codec) : topic.subscribe(name, filter);
+        return stored.equals(Optional.of(filter)) ? grid.queue(queue, codec) : topic.subscribe(name, filter);
     }
 
     /** A temporary subscription, which is replaced when it is lost, as after a long partition. */
@@ -99,8 +106,9 @@ record Subscriber(
                 return;
             }
             unsubscribe();
-            TemporaryQueue<?> created = topic.subscribeTemporarily(
-                    Objects.requireNonNullElse(wanted().filter(), HeaderFilter.ALL), wanted().capacityBytes());
+            TemporaryQueue<?> created = ((DistributedTopic<?>) topic)
+                    .subscribeTemporarily(
+                            Objects.requireNonNullElse(wanted().filter(), HeaderFilter.ALL), wanted().capacityBytes());
             subscription = created;
             consumer = created.queue().consume(settings.consumer(), listener.get());
             created.onMissed(() -> {

@@ -2,8 +2,10 @@ package io.ngrid.spring;
 
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.api.SharedTopic;
 import io.ngrid.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,7 +42,7 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
         void run(Connection connection) throws SQLException;
     }
 
-    private final NGridNode node;
+    private final Grid grid;
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private volatile Outbox outbox;
@@ -54,16 +56,22 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
      * Creates an outbox, which must become a bean. Its relay begins when the declared queues and subscriptions exist. An application with
      * several databases declares one for each.
      *
-     * @param node the node whose cluster receives the elements
+     * @param grid the node or client whose cluster receives the elements
      * @param dataSource the data source of the application's transaction manager
+     * @since 1.13
      */
-    public TransactionalOutbox(NGridNode node, DataSource dataSource) {
-        this.node = node;
+    public TransactionalOutbox(Grid grid, DataSource dataSource) {
+        this.grid = grid;
         this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource()) // as a transaction manager does
                 : dataSource;
         this.jdbc = new JdbcTemplate(this.dataSource);
-        this.outbox = Outbox.start(node, this.dataSource, () -> declared.getAsBoolean());
+        this.outbox = Outbox.start(grid, this.dataSource, () -> declared.getAsBoolean());
+    }
+
+    /** Equals {@link #TransactionalOutbox(Grid, DataSource)}. Programs that were compiled against 1.12 link to this signature. */
+    public TransactionalOutbox(NGridNode node, DataSource dataSource) {
+        this((Grid) node, dataSource);
     }
 
     /**
@@ -92,13 +100,13 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
     }
 
     /**
-     * Like {@link #publish(DistributedTopic, Object, OfferOptions)}, without options.
+     * Like {@link #publish(SharedTopic, Object, OfferOptions)}, without options.
      *
      * @param topic the topic
      * @param element the element
      * @param <E> the type of the elements
      */
-    public <E> void publish(DistributedTopic<E> topic, E element) {
+    public <E> void publish(SharedTopic<E> topic, E element) {
         publish(topic, element, OfferOptions.NONE);
     }
 
@@ -110,8 +118,18 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
      * @param options its options
      * @param <E> the type of the elements
      */
-    public <E> void publish(DistributedTopic<E> topic, E element, OfferOptions options) {
+    public <E> void publish(SharedTopic<E> topic, E element, OfferOptions options) {
         inTransaction(connection -> outbox.publish(connection, topic, element, options));
+    }
+
+    /** Equals {@link #publish(SharedTopic, Object)}. Programs that were compiled against 1.12 link to this signature. */
+    public <E> void publish(DistributedTopic<E> topic, E element) {
+        publish((SharedTopic<E>) topic, element);
+    }
+
+    /** Equals {@link #publish(SharedTopic, Object, OfferOptions)}. Programs that were compiled against 1.12 link to this signature. */
+    public <E> void publish(DistributedTopic<E> topic, E element, OfferOptions options) {
+        publish((SharedTopic<E>) topic, element, options);
     }
 
     private void inTransaction(Insert insert) {
@@ -145,12 +163,12 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
     /** Spring also stops and starts a test context that is not in use, which may share its database with others. */
     @Override
     public synchronized void start() {
-        GridLifecycle grid = context == null
+        GridLifecycle lifecycle = context == null
                 ? null
                 : context.getBeanProvider(GridLifecycle.class).getIfAvailable();
-        declared = () -> grid == null || grid.hasDeclared();
+        declared = () -> lifecycle == null || lifecycle.hasDeclared();
         if (closed) {
-            outbox = Outbox.start(node, dataSource, declared);
+            outbox = Outbox.start(grid, dataSource, declared);
             closed = false;
         }
         running = true;

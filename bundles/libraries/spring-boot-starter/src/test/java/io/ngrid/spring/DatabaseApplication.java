@@ -53,13 +53,14 @@ final class DatabaseApplication {
     private DatabaseApplication() {}
 
     static ConfigurableApplicationContext run(String properties, Class<?>... sources) {
+        return runWithoutTestNode(Applications.TEST_NODE + "\n" + properties, sources);
+    }
+
+    static ConfigurableApplicationContext runWithoutTestNode(String properties, Class<?>... sources) {
         SpringApplication application = new SpringApplication(Jdbc.class);
         application.addPrimarySources(List.of(sources));
         application.setWebApplicationType(WebApplicationType.NONE);
         return Applications.run(
-                application,
-                Applications.TEST_NODE,
-                "spring.sql.init.schema-locations=classpath:io/ngrid/outbox/h2.sql",
-                properties);
+                application, "spring.sql.init.schema-locations=classpath:io/ngrid/outbox/h2.sql", properties);
     }
 }

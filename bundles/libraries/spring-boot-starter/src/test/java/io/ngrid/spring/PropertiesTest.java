@@ -352,9 +352,7 @@ class PropertiesTest {
         GridProperties properties = new GridProperties(environment).checked();
 
         assertThat(Group.values()).allSatisfy(group -> {
-            Section section = group == Group.NODE
-                    ? properties.node()
-                    : properties.sections(group).get(0);
+            Section section = properties.sections(group).getFirst();
             assertThat(group.allowed().split(", "))
                     .allMatch(key -> section.has(group.key(key).orElseThrow()));
         });
