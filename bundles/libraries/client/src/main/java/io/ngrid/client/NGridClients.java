@@ -48,4 +48,18 @@ public final class NGridClients {
         return RemoteGrid.connect(
                 config.login().user(), new SocketDialer(config), config.operationTimeout(), config.connectTimeout());
     }
+
+    /**
+     * Like {@link #connect(ClientConfig)}, but an unreachable cluster is no error. After the connect timeout, the client is returned, and keeps
+     * trying. Use it in a service that must start during an outage.
+     *
+     * @param config the addresses, the login and the other settings
+     * @return the client, which the caller must close
+     * @throws ConfigurationException if all addresses refuse the client within the timeout
+     * @throws NoQuorumException if the thread is interrupted
+     */
+    public static NGridClient start(ClientConfig config) {
+        return RemoteGrid.start(
+                config.login().user(), new SocketDialer(config), config.operationTimeout(), config.connectTimeout());
+    }
 }

@@ -22,14 +22,14 @@ final class Clients {
     private Clients() {}
 
     static NGridClient start(Section section) {
-        return NGridClients.connect(config(section));
+        return NGridClients.start(config(section));
     }
 
     private static ClientConfig config(Section section) {
         String addresses = section.required(ClientKeys.ADDRESSES);
         String user = section.required(ClientKeys.USER);
         String password = section.required(ClientKeys.PASSWORD);
-        ClientConfig.Builder builder = ClientConfig.builder();
+        ClientConfig.Builder builder = ClientConfig.builder().connectTimeout(ClientKeys.CONNECT_TIMEOUT);
         var _ = section.readFile(file -> {
             ClientKeys.ALL.forEach(key -> key.reader().accept(file, builder));
             return builder;

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.ngrid.amqp.AmqpConfig;
 import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.Authenticator;
+import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.ClusterSingleton;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
@@ -51,6 +53,8 @@ class ClientTest {
     /** A parser of Karaf's files would remove the quotes. */
     private static final String PASSWORD = "'tea, not coffee'";
 
+    private static final String PATIENT = "ngrid.client.connect.timeout=1m";
+
     private static ConfigurableApplicationContext server;
     private static NGridNode node;
 
@@ -84,8 +88,12 @@ class ClientTest {
     }
 
     private static String client(String user, String password) {
+        return client(port(), user, password);
+    }
+
+    private static String client(int port, String user, String password) {
         return "ngrid.client.addresses=amqp://127.0.0.1:%d\nngrid.client.user=%s\nngrid.client.password=%s"
-                .formatted(port(), user, password);
+                .formatted(port, user, password);
     }
 
     private static Status health(ApplicationContext context, String indicator) {
@@ -147,6 +155,7 @@ class ClientTest {
         MeterRegistry meters = new SimpleMeterRegistry();
         try (var context = DatabaseApplication.runWithoutTestNode(client("shop", PASSWORD) + """
 
+                ngrid.client.connect.timeout=1m
                 ngrid.queue.orders.codec=string
                 ngrid.topic.news.codec=string
                 ngrid.map.stock.value.codec=string
@@ -206,6 +215,28 @@ class ClientTest {
     }
 
     @Test
+    void aClientStartsWithoutTheCluster() {
+        AmqpConfig config = AmqpConfig.builder()
+                .port(0)
+                .authenticator(Authenticator.of("root", PASSWORD, "admin"))
+                .build();
+        try (AmqpServer late = AmqpServers.start(config);
+                var context = run(
+                        _ -> {},
+                        client(late.port(), "root", PASSWORD),
+                        "ngrid.client.connect.timeout=1ms\nngrid.queue.late.codec=string")) {
+            assertThat(health(context, "ngrid")).isEqualTo(Status.DOWN);
+            assertThat(health(context, "ngridLiveness")).isEqualTo(Status.UP);
+
+            late.bind(node);
+
+            await().until(() -> health(context, "ngrid").equals(Status.UP));
+            node.catchUp();
+            assertThat(node.queueSettings("late")).isPresent();
+        }
+    }
+
+    @Test
     void allPropertiesThatNeedANodeAreNamed() {
         assertThatThrownBy(() -> run(_ -> {}, client("shop", PASSWORD), """
                         ngrid.node.id=shop
@@ -248,7 +279,7 @@ class ClientTest {
         "'', ngrid.client.password needs a value"
     })
     void aWrongPasswordFailsTheStartAndIsNotShown(String password, String message) {
-        assertThatThrownBy(() -> run(_ -> {}, client("shop", password)))
+        assertThatThrownBy(() -> run(_ -> {}, client("shop", password), PATIENT))
                 .hasStackTraceContaining(message)
                 .satisfies(e -> assertThat(Throwables.getStackTrace(e)).doesNotContain("guessed"));
     }

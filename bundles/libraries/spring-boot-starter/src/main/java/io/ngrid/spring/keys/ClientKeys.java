@@ -12,6 +12,9 @@ public final class ClientKeys {
     public static final String USER = "user";
     public static final String PASSWORD = "password";
 
+    /** It is shorter than the library's default, because the application starts anyway. */
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Value<Duration> TIMEOUT = Value.duration("1ms", "365d");
 
     /** The first three have no parser, because its errors would repeat a value that can contain a password. */
@@ -25,7 +28,7 @@ public final class ClientKeys {
                     .byDefault("10s")
                     .described("The timeout of the calls that have no timeout parameter."),
             ConfigKey.of("connect.timeout", TIMEOUT, ClientConfig.Builder::connectTimeout)
-                    .byDefault("30s")
+                    .byDefault(CONNECT_TIMEOUT)
                     .described("How long the start waits for a node that serves the client."),
             ConfigKey.of("tls.trusted", Value.PATH, ClientConfig.Builder::tlsTrusted)
                     .described("The trusted certificates, in PEM or PKCS12. Empty: the JVM's trust store."),

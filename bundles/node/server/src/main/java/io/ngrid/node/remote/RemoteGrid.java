@@ -39,9 +39,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A client as its application sees it. It opens the same handles as a node. */
 public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteGrid.class);
+
     private final ClientParts parts;
     private final CatalogClient catalog;
     private final AtomicSteps steps;
@@ -70,25 +74,55 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
      * @throws NoQuorumException if no node serves it in time, or the thread is interrupted
      */
     public static NGridClient connect(String user, Dialer dialer, Duration operationTimeout, Duration connectTimeout) {
-        ClientParts parts = new ClientParts(user, dialer, operationTimeout);
-        parts.start();
-        RemoteGrid grid = new RemoteGrid(parts);
-        try {
-            parts.engine.connected().get(connectTimeout.toNanos(), TimeUnit.NANOSECONDS);
-            return grid;
-        } catch (ExecutionException e) {
-            grid.close();
-            throw new ConfigurationException(
-                    String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()));
-        } catch (TimeoutException | InterruptedException e) {
+        RemoteGrid grid = open(user, dialer, operationTimeout);
+        if (!grid.awaitService(connectTimeout)) {
             String reason = grid.reason();
             grid.close();
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-                throw new NoQuorumException("not executed: interrupted while connecting; " + reason, e);
-            }
             throw new NoQuorumException("not executed: no node has served the client within "
                     + Printable.duration(connectTimeout) + "; " + reason);
+        }
+        return grid;
+    }
+
+    /** Like {@link #connect}, but after the timeout it returns a client that keeps trying. */
+    public static NGridClient start(String user, Dialer dialer, Duration operationTimeout, Duration connectTimeout) {
+        RemoteGrid grid = open(user, dialer, operationTimeout);
+        if (!grid.awaitService(connectTimeout)) {
+            String name = grid.name();
+            LOG.warn("event=client_disconnected client={}: calls wait until a node serves it. {}", name, grid.reason());
+            var _ = grid.parts.engine.connected().whenComplete((_, refusal) -> {
+                if (refusal == null) {
+                    LOG.info("event=client_connected client={}", name);
+                } else {
+                    LOG.error("event=client_disconnected client={}: {}", name, refusal.getMessage());
+                }
+            });
+        }
+        return grid;
+    }
+
+    private static RemoteGrid open(String user, Dialer dialer, Duration operationTimeout) {
+        ClientParts parts = new ClientParts(user, dialer, operationTimeout);
+        parts.start();
+        return new RemoteGrid(parts);
+    }
+
+    /** Returns false after the timeout. It closes the client before it throws. */
+    private boolean awaitService(Duration timeout) {
+        try {
+            parts.engine.connected().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException e) {
+            close();
+            throw new ConfigurationException(
+                    String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()));
+        } catch (InterruptedException e) {
+            String reason = reason();
+            close();
+            Thread.currentThread().interrupt();
+            throw new NoQuorumException("not executed: interrupted while connecting; " + reason, e);
         }
     }
 
