@@ -48,6 +48,7 @@
     <publish group="messaging" module="jms-client"/>
     <publish group="messaging" module="jakarta-jms-client"/>
     <publish group="libraries" module="ngrid" artifact="ngrid"/>
+    <publish group="libraries" module="client"/>
     <publish group="libraries" module="jmx"/>
     <publish group="libraries" module="spring-boot-starter"/>
     <publish group="libraries" module="testing"/>

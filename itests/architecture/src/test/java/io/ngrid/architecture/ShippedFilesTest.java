@@ -67,7 +67,7 @@ class ShippedFilesTest {
                 .containsExactlyInAnyOrderElementsOf(keys);
     }
 
-    /** Only the lines of the file grant permissions, and an upgrade keeps the file. */
+    /** Only the lines of the file grant permissions, and an upgrade keeps the file. So it grants none that a later release has added. */
     @Test
     void theAmqpFileOfEveryReleaseGrantsThePermissionsOfAdminAndManager() throws Exception {
         Class<?> amqpFile = Class.forName("io.ngrid.amqp.osgi.AmqpFile");
@@ -83,11 +83,15 @@ class ShippedFilesTest {
             Properties lines = new Properties();
             lines.load(new StringReader(Manual.read(file)));
             AmqpConfig parsed = (AmqpConfig) config.invoke(parse.invoke(null, lines));
+            Set<Permission> known = Manual.name(file).matches("features/.*") || lines.containsKey("role.admin.lock")
+                    ? Set.of(Permission.values())
+                    : Set.of(Permission.SEND, Permission.CONSUME, Permission.CREATE);
             for (String role : List.of("admin", "manager")) {
                 assertThat(Permission.values())
                         .as("%s in %s", role, file)
                         .allSatisfy(permission -> assertThat(parsed.patterns(role, permission))
-                                .isEqualTo(defaults.patterns(role, permission)));
+                                .isEqualTo(
+                                        known.contains(permission) ? defaults.patterns(role, permission) : List.of()));
             }
         }
     }

@@ -160,8 +160,11 @@ final class ClientSimulation {
         HostileClient.Kind[] kinds = HostileClient.Kind.values();
         HostileClient.Kind most = kinds[(int) (seed / 8 % kinds.length)];
         List<HostileClient> hostile = new ArrayList<>();
-        for (int i = 0; i < 30; i++) {
-            hostile.add(new HostileClient(cluster, i < 24 ? most : kinds[random.nextInt(kinds.length)], () -> session));
+        // Unfinished frames cost no traffic after they have arrived, so only many of them exceed a budget.
+        int alike = most == HostileClient.Kind.UNFINISHED_FRAME ? 96 : 24;
+        for (int i = 0; i < alike + 6; i++) {
+            hostile.add(
+                    new HostileClient(cluster, i < alike ? most : kinds[random.nextInt(kinds.length)], () -> session));
         }
         faults += hostile.size();
         CompletableFuture<?> largeCalls = CompletableFuture.completedFuture(null);
@@ -264,10 +267,11 @@ final class ClientSimulation {
     private void loseNode() {
         cluster.time().runFor(SECOND);
         ledgers.forEach(ledger -> ledger.longestStallNanos = 0);
-        SimulatedNode lost = random.nextBoolean()
+        // Any four consecutive runs cover all cases.
+        SimulatedNode lost = seed / 8 % 2 == 0
                 ? cluster.awaitLeader()
                 : ledgers.getFirst().client.relay();
-        boolean freezes = random.nextBoolean();
+        boolean freezes = seed / 16 % 2 == 0;
         faults++;
         if (freezes) {
             lost.pause();

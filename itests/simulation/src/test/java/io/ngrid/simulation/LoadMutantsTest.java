@@ -84,7 +84,7 @@ class LoadMutantsTest {
                             "207",
                             "results wait behind large answers",
                             LOOP + "ProxyLink.java",
-                            "boolean hasData = hasData(response);",
+                            "boolean hasData = ResponseEncoder.hasData(response);",
                             "boolean hasData = true;"),
                     LINK + "resultOvertakesTheElementsOfEarlierPolls"),
             new MutationCase(

@@ -48,7 +48,7 @@ class OutOfMemoryMutantsTest {
                         Mutant.of(
                                 "141",
                                 "completions are lost if their lane does not accept them",
-                                LOOP + "CompletionQueue.java",
+                                "node/client/src/main/java/io/ngrid/node/client/session/CompletionQueue.java",
                                 "List<Runnable> next = new ArrayList<>();",
                                 "List<Runnable> next = new ArrayList<>(); pending = next;"),
                         anyAllocation)));

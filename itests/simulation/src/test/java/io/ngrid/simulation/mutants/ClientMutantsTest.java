@@ -73,7 +73,7 @@ class ClientMutantsTest {
                     "boolean isNewLink = status.leader() == null && lastNumber < 3;"),
             of(
                     "K3b",
-                    4,
+                    5,
                     "a client stays with a silent relay",
                     CLIENT + "remote/RelayLink",
                     "if (silenceEnds - now <= 0) {",

@@ -72,7 +72,8 @@ public final class Failures {
             return new StorageFullException(message, error);
         }
         if (error instanceof PermissionDeniedException) {
-            return new PermissionDeniedException(message);
+            return new PermissionDeniedException(
+                    String.valueOf(error.getMessage())); // it names the object and the permission
         }
         if (error instanceof NodeClosedException) {
             return new NodeClosedException(message, error);

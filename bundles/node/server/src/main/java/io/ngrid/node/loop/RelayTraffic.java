@@ -162,8 +162,9 @@ final class RelayTraffic implements Relay.Host {
         toLeader.retry();
         boolean isBackpressured = !toLeader.isEmpty();
         for (Unsent unsent : toRelays.values()) {
+            unsent.results
+                    .retry(); // first, because many of them together are large, and need the same room as the data
             unsent.data.retry();
-            unsent.results.retry();
             isBackpressured |= !unsent.data.isEmpty() || !unsent.results.isEmpty();
         }
         return hasLocalWork() ? now : isBackpressured ? Math.min(next, now + retryNanos) : next;

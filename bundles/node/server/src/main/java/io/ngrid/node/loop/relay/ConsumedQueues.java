@@ -38,16 +38,20 @@ final class ConsumedQueues {
         }
     }
 
-    /** A renewal shows a consumer that works on one element for a long time. A probe asks for no element, and needs no permission. */
+    /** A renewal shows a consumer that works on one element for a long time. */
     private void add(Action action, CatalogView catalog) {
         String queue = action instanceof DeliveryAction.Settling settling
                 ? settling.delivery().queue()
                 : action.sourceQueue();
-        boolean isProbe = (action instanceof QueueAction.Poll poll && poll.max() == 0)
-                || (action instanceof DeliveryAction.Receive receive && receive.max() == 0);
-        if (queue != null && !isProbe) {
+        if (queue != null && !isProbe(action)) {
             add(queue, catalog);
         }
+    }
+
+    /** A probe asks for no element, and needs no permission. */
+    private static boolean isProbe(Action action) {
+        return (action instanceof QueueAction.Poll poll && poll.max() == 0)
+                || (action instanceof DeliveryAction.Receive receive && receive.max() == 0);
     }
 
     private void add(String queue, CatalogView catalog) {

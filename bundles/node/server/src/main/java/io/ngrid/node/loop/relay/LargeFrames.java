@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the memory of the large frames that a relay is receiving, or has yet to forward [K4]. At the limit, only the oldest incomplete frame is
+ * Bounds the memory of the large frames that a relay is receiving, or has yet to forward [K4]. At the limit, only one incomplete frame is
  * read further, and clients that send too slowly are closed. Event loop only.
  */
 final class LargeFrames {
@@ -25,7 +25,7 @@ final class LargeFrames {
     }
 
     private final ClientLimits limits;
-    private final SequencedMap<RelayedClient, Frame> frames = new LinkedHashMap<>();
+    private final Map<RelayedClient, Frame> frames = new LinkedHashMap<>();
     private final Set<RelayedClient> paused = new LinkedHashSet<>();
     private @Nullable RelayedClient finishing;
     private int complete;
@@ -46,10 +46,7 @@ final class LargeFrames {
             frame.periodNanos = now;
             frame.periodBytes = frame.bytes;
         }
-        if (isFull()
-                && finishing == null
-                && complete == 0
-                && client.equals(frames.firstEntry().getKey())) {
+        if (isFull() && finishing == null && complete == 0) {
             finishing = client;
         }
         boolean allowed = !isFull() || client.equals(finishing);
@@ -94,7 +91,7 @@ final class LargeFrames {
     List<RelayedClient> tooSlow(long now) {
         List<RelayedClient> slow = new ArrayList<>();
         frames.forEach((client, frame) -> {
-            if (client.reading && now - frame.periodNanos >= PERIOD_NANOS) {
+            if (!frame.isComplete && !paused.contains(client) && now - frame.periodNanos >= PERIOD_NANOS) {
                 if (isFull() && frame.bytes - frame.periodBytes < limits.unsentBytes()) {
                     slow.add(client);
                 }

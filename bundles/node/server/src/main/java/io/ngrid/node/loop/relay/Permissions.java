@@ -24,6 +24,7 @@ import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.ClientRights.Use;
 import io.ngrid.spi.settings.Value;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Decides which requests the user of a client may make [K5]. Event loop only. */
@@ -253,7 +254,13 @@ final class Permissions {
 
     /** Every use of a queue needs its settings and its size. */
     private void knows(String queue) throws Denied {
-        onQueue(allows(Use.SEND, queue) ? Use.SEND : allows(Use.MANAGE, queue) ? Use.MANAGE : Use.CONSUME, queue);
+        for (Use use : List.of(Use.SEND, Use.CONSUME, Use.MANAGE)) {
+            if (allows(use, queue)) {
+                onQueue(use, queue);
+                return;
+            }
+        }
+        throw lacks("send or consume", "PERMISSION", Names.isTopic(queue) ? "topic" : "queue", queue);
     }
 
     private void onQueue(Use use, String name) throws Denied {
@@ -283,16 +290,20 @@ final class Permissions {
     }
 
     private void require(Use use, String kind, String name, boolean isReserved) throws Denied {
-        if (!isReserved && allows(use, name)) {
-            return;
+        if (isReserved) {
+            throw new Denied(describe(kind, name) + " belongs to NGrid or to a node, and no client can use it");
+        } else if (!allows(use, name)) {
+            throw lacks(Value.word(use), Value.word(use), kind, name);
         }
-        String object = kind + " " + Printable.value(kind.equals("topic") ? Names.unqualified(name) : name);
-        String permission = Value.word(use);
-        throw new Denied(
-                isReserved
-                        ? object + " belongs to NGrid or to a node, and no client can use it"
-                        : "user " + Printable.value(user) + " lacks the permission " + permission + " for " + object
-                                + ": add its name to role.ROLE." + permission + " for one of the user's roles");
+    }
+
+    private Denied lacks(String permission, String key, String kind, String name) {
+        return new Denied("user " + Printable.value(user) + " lacks the permission " + permission + " for "
+                + describe(kind, name) + ": add its name to role.ROLE." + key + " for one of the user's roles");
+    }
+
+    private static String describe(String kind, String name) {
+        return kind + " " + Printable.value(kind.equals("topic") ? Names.unqualified(name) : name);
     }
 
     private boolean allows(Use use, String name) {

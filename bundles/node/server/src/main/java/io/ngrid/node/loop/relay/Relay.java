@@ -336,9 +336,13 @@ public final class Relay {
         client.writtenNanos = host.now();
         client.unreported += route == client.route ? responses : 0;
         if (client.unreported >= limits.unsentBytes() / 16) {
-            host.send(new RelayMessage.Taken(client.route, client.unreported));
-            client.unreported = 0;
+            reportTaken(client);
         }
+    }
+
+    private void reportTaken(RelayedClient client) {
+        host.send(new RelayMessage.Taken(client.route, client.unreported));
+        client.unreported = 0;
     }
 
     /**
@@ -370,6 +374,9 @@ public final class Relay {
     }
 
     private void check(RelayedClient client, long now) {
+        if (client.unreported > 0) { // the remainders of thousands of idle clients would fill the leader's limit
+            reportTaken(client);
+        }
         if (client.reading && now - client.silentSinceNanos >= SILENCE_NANOS) {
             close(client, "the client has sent nothing for " + SILENCE_NANOS / 1_000_000_000 + " s", false);
         } else if (client.unwritten > 0

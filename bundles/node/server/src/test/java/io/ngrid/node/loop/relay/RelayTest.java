@@ -49,6 +49,7 @@ class RelayTest implements Relay.Host, RelaySocket {
     private final FrameAssembler frames = new FrameAssembler(Integer.MAX_VALUE);
     private final List<ClientFrame.Down> received = new ArrayList<>();
     private final List<Request> forwarded = new ArrayList<>();
+    private final List<RelayMessage.ToLeader> messages = new ArrayList<>();
     private final RelayConnection connection = relay.connect("billing", (_, name) -> !name.equals("secret"), this);
 
     private void serveAt(int level) {
@@ -220,6 +221,19 @@ class RelayTest implements Relay.Host, RelaySocket {
     }
 
     @Test
+    void reportsEvenASmallResponseAsTaken() {
+        connect();
+        long route = ((RelayMessage.Attach) messages.getLast()).route();
+        relay.received(new RelayMessage.Responses(route, new byte[10]));
+        turn();
+
+        now = SECOND / 10;
+        turn();
+
+        assertThat(messages.getLast()).isEqualTo(new RelayMessage.Taken(route, 10));
+    }
+
+    @Test
     void closesASilentClientAfterFiveSeconds() {
         connect();
         now = 5 * SECOND - SECOND / 10;
@@ -234,6 +248,7 @@ class RelayTest implements Relay.Host, RelaySocket {
 
     @Override
     public void send(RelayMessage.ToLeader message) {
+        messages.add(message);
         if (message instanceof RelayMessage.Requests requests) {
             forwarded.addAll(ClientCodec.decodeRequests(requests.body()));
         }
