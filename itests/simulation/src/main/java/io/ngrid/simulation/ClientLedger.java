@@ -22,8 +22,7 @@ final class ClientLedger {
     private int pending;
     private boolean stopped;
 
-    /** The longest time for which calls were pending, and none completed. */
-    long longestStallNanos;
+    private long longestStallNanos;
 
     private long progressNanos;
 
@@ -50,6 +49,14 @@ final class ClientLedger {
             });
         }
         cluster.time().after(0, offers.size() % 3 == 0 ? 200_000_000 : 2_000_000, this::offer);
+    }
+
+    /** Returns the longest time since the last call for which calls were pending, and none completed. A stall that has not ended counts too. */
+    long takeLongestStallNanos() {
+        long longest =
+                Math.max(longestStallNanos, pending == 0 ? 0 : cluster.time().now() - progressNanos);
+        longestStallNanos = 0;
+        return longest;
     }
 
     void stop() {

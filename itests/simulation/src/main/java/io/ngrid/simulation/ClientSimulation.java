@@ -180,7 +180,7 @@ final class ClientSimulation {
                         .thenCompose(_ -> honest.calls.read(new Query.Browse(HostileClient.QUEUE, 0, 1), 2 * TIMEOUT));
             }
             cluster.time().runFor(SECOND / 8);
-            checkBounds(hostile.size());
+            checkBounds(hostile);
         }
         CompletableFuture<?> calls = largeCalls;
         await("[K4]", "the large calls of an honest client", 20, calls::isDone);
@@ -220,20 +220,17 @@ final class ClientSimulation {
     }
 
     /** The sums of the limits in {@link ClientLimits}, each with the one frame or response that may exceed it. */
-    private void checkBounds(int clients) {
+    private void checkBounds(List<HostileClient> hostile) {
         ClientLimits limits = cluster.limits.clients();
         long call = cluster.limits.payloadBytes();
         long perClient = 2L * limits.smallFrameBytes() + (16 << 10) + limits.reserveBytes();
-        long relay = limits.assemblyBytes()
-                + 2 * call
-                + 2 * limits.totalUnsentBytes()
-                + limits.relayWindowBytes()
-                + clients * perClient;
+        long relay = limits.assemblyBytes() + 2 * call + 2 * limits.totalUnsentBytes() + limits.relayWindowBytes();
         long leader =
                 cluster.nodes().size() * 2 * (2 * limits.relayWindowBytes() + call) + 2 * limits.totalUnsentBytes();
         for (SimulatedNode node : cluster.nodes()) {
             long bytes = ClientMemory.of(node).bytes;
-            long bound = relay + (node.isLeader() ? leader : 0);
+            long clients = hostile.stream().filter(each -> each.uses(node)).count();
+            long bound = relay + clients * perClient + (node.isLeader() ? leader : 0);
             require(bytes <= bound, "[K4]", () -> node + " holds " + bytes + " bytes for clients; allowed: " + bound);
         }
         // Results beyond the total limit stay for up to three seconds, at most one for each session.
@@ -266,7 +263,7 @@ final class ClientSimulation {
 
     private void loseNode() {
         cluster.time().runFor(SECOND);
-        ledgers.forEach(ledger -> ledger.longestStallNanos = 0);
+        ledgers.forEach(ClientLedger::takeLongestStallNanos);
         // Any four consecutive runs cover all cases.
         SimulatedNode lost = seed / 8 % 2 == 0
                 ? cluster.awaitLeader()
@@ -281,11 +278,11 @@ final class ClientSimulation {
         // The frozen relay may outlast the sessions, and then forwards what it has read before.
         cluster.time().runFor(Plan.pick(random, 6, 12) * SECOND);
         for (ClientLedger ledger : ledgers) {
+            long stall = ledger.takeLongestStallNanos();
             require(
-                    ledger.longestStallNanos <= 5 * SECOND,
+                    stall <= 5 * SECOND,
                     "[K3]",
-                    () -> "the calls of " + ledger.client + " stall for " + ledger.longestStallNanos + " ns without "
-                            + lost);
+                    () -> "the calls of " + ledger.client + " stall for " + stall + " ns without " + lost);
         }
         lost.resume();
         cluster.startAll();

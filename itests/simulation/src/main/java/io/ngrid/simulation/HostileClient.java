@@ -89,6 +89,10 @@ final class HostileClient implements VirtualSocket.Owner {
         }
     }
 
+    boolean uses(SimulatedNode node) {
+        return attempt != null && attempt.relay.equals(node);
+    }
+
     private void act() {
         if (!stopped) {
             if (attempt == null) {
@@ -121,12 +125,9 @@ final class HostileClient implements VirtualSocket.Owner {
     }
 
     private final class Attempt implements Dialer.Events {
-        final VirtualSocket socket = new VirtualSocket(
-                cluster.time(),
-                random,
-                HostileClient.this,
-                cluster.node(1 + random.nextInt(cluster.nodes().size())),
-                this);
+        final SimulatedNode relay =
+                cluster.node(1 + random.nextInt(cluster.nodes().size()));
+        final VirtualSocket socket = new VirtualSocket(cluster.time(), random, HostileClient.this, relay, this);
         private final FrameAssembler frames = new FrameAssembler(Integer.MAX_VALUE);
         private final UUID session = new UUID(random.nextLong(), random.nextLong());
         boolean isOpen;

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ final class LargeFrames {
         boolean isComplete;
         long periodNanos;
         long periodBytes;
+
+        void startPeriod(long now) {
+            periodNanos = now;
+            periodBytes = bytes;
+        }
     }
 
     private final ClientLimits limits;
@@ -43,8 +49,7 @@ final class LargeFrames {
         boolean isNew = !frames.containsKey(client);
         Frame frame = resize(client, client.frames.buffered());
         if (isNew || paused.remove(client)) {
-            frame.periodNanos = now;
-            frame.periodBytes = frame.bytes;
+            frame.startPeriod(now);
         }
         if (isFull() && finishing == null && complete == 0) {
             finishing = client;
@@ -76,14 +81,28 @@ final class LargeFrames {
     }
 
     /** Forgets the frame of a client, and passes on the clients that may be read again. */
-    void release(RelayedClient client, Consumer<RelayedClient> resume) {
+    void release(RelayedClient client, Consumer<RelayedClient> resume, long now) {
         Frame frame = frames.remove(client);
         if (frame != null) {
             bytes -= frame.bytes;
             complete -= frame.isComplete ? 1 : 0;
-            finishing = client.equals(finishing) ? null : finishing;
             paused.remove(client);
             paused.forEach(resume);
+            if (client.equals(finishing)) {
+                finishing = null;
+                preferAnotherUser(client.user, now);
+            }
+        }
+    }
+
+    /** Otherwise, each stalled client of one user would add its periods to the wait of all other users. */
+    private void preferAnotherUser(String user, long now) {
+        if (isFull() && complete == 0) {
+            paused.stream().filter(each -> !each.user.equals(user)).findFirst().ifPresent(next -> {
+                finishing = next;
+                paused.remove(next);
+                Objects.requireNonNull(frames.get(next)).startPeriod(now);
+            });
         }
     }
 
@@ -95,8 +114,7 @@ final class LargeFrames {
                 if (isFull() && frame.bytes - frame.periodBytes < limits.unsentBytes()) {
                     slow.add(client);
                 }
-                frame.periodNanos = now;
-                frame.periodBytes = frame.bytes;
+                frame.startPeriod(now);
             }
         });
         return slow;

@@ -134,7 +134,7 @@ public final class Relay {
             host.send(new RelayMessage.Detach(client.route));
         }
         window.remove(client);
-        largeFrames.release(client, ready::add);
+        largeFrames.release(client, ready::add, host.now());
         views.remove(client);
         client.audited.abandon();
         ready.remove(client);
@@ -178,7 +178,7 @@ public final class Relay {
     private void attach(RelayedClient client) {
         window.remove(client);
         if (client.waiting != null) {
-            largeFrames.release(client, ready::add);
+            largeFrames.release(client, ready::add, host.now());
             ready.add(client);
         }
         client.setRoute(status.leader() == null ? 0 : ++lastNumber);
@@ -222,7 +222,7 @@ public final class Relay {
                 ready.add(client);
                 handle(client, FrameCodec.decodeUp(frame), state);
                 if (client.waiting == null) {
-                    largeFrames.release(client, ready::add);
+                    largeFrames.release(client, ready::add, host.now());
                 }
             } else if (!client.reading && largeFrames.mayRead(client, host.now())) {
                 client.reading = true;
@@ -289,7 +289,7 @@ public final class Relay {
         boolean fits = window.tryAdd(client, requests);
         if (fits) {
             client.waiting = null;
-            largeFrames.release(client, ready::add);
+            largeFrames.release(client, ready::add, host.now());
             requests.bodies().forEach(body -> host.send(new RelayMessage.Requests(client.route, body)));
         }
         return fits;
