@@ -104,7 +104,7 @@ class ClientMutantsTest {
                     8,
                     "a client's results have no limit",
                     LEADER + "ClientResults",
-                    "return limits.rememberedBytes() / (isFull() ? SCARCE_DIVISOR : 1);",
+                    "return isFull() ? limits.scarceRememberedBytes() : limits.rememberedBytes();",
                     "return Long.MAX_VALUE;"),
             of(
                     "K5a",

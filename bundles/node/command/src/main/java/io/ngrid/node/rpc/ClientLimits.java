@@ -61,12 +61,17 @@ public record ClientLimits(SizeLimits sizes) {
         return sizes.frameBytes() / 16;
     }
 
+    /** Replaces {@link #rememberedBytes} at the total limit. The overhead of a result does not scale, and a renewal waits for earlier writes. */
+    public long scarceRememberedBytes() {
+        return Math.max(16L * Request.OVERHEAD_BYTES, rememberedBytes() / 16);
+    }
+
     /** The results that an idle client may leave unsettled. It exceeds the result of the write that settles the others. */
     public long idleResultBytes() {
         return Math.max(1 << 10, sizes.largeResultBytes());
     }
 
-    /** The results that the sessions of all clients remember, from which each may keep only a sixteenth of its own limit. */
+    /** The results that the sessions of all clients remember, from which each may keep only {@link #scarceRememberedBytes}. */
     public long totalRememberedBytes() {
         return 4L * sizes.frameBytes();
     }

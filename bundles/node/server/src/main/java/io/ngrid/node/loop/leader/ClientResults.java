@@ -15,7 +15,7 @@ final class ClientResults {
     /** A working client settles its results well within this time, even if it makes no further call. */
     private static final long PATIENCE_NANOS = 2_000_000_000L;
 
-    private static final int SCARCE_DIVISOR = 16;
+    
 
     private record Unsettled(long sequence, long sinceNanos) {}
 
@@ -40,7 +40,7 @@ final class ClientResults {
     }
 
     private long limitOfEach() {
-        return limits.rememberedBytes() / (isFull() ? SCARCE_DIVISOR : 1);
+        return isFull() ? limits.scarceRememberedBytes() : limits.rememberedBytes();
     }
 
     void remove(UUID session) {

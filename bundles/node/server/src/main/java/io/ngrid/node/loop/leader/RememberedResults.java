@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RememberedResults {
     static final Rejection FULL = new Rejection(
             RejectReason.OVERLOADED,
-            "earlier writes of this node have large results that it has not received yet; keep fewer such calls in flight");
+            "earlier writes of this process have large results that it has not received yet; keep fewer such calls in flight");
 
     final boolean ofClient;
     private final LongSupplier limit;
