@@ -15,8 +15,6 @@ final class ClientResults {
     /** A working client settles its results well within this time, even if it makes no further call. */
     private static final long PATIENCE_NANOS = 2_000_000_000L;
 
-    
-
     private record Unsettled(long sequence, long sinceNanos) {}
 
     private final ClientLimits limits;
