@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Hides the passwords of the client and of the AMQP server's users, even if Actuator is told to show the values of properties. */
+/** Hides the passwords of the client and of the AMQP server's users, even if Actuator is configured to show the values of properties. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.SanitizingFunction")
 class Passwords {
