@@ -2,6 +2,7 @@ package io.ngrid.node.loop.relay;
 
 import io.ngrid.node.rpc.ClientLimits;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,34 +33,41 @@ final class LargeFrames {
     }
 
     private final ClientLimits limits;
+    private final Consumer<RelayedClient> resume;
+    private final LongSupplier clock;
     private final Map<RelayedClient, Frame> frames = new LinkedHashMap<>();
     private final Set<RelayedClient> paused = new LinkedHashSet<>();
+    
+    /** The users that have had their turn in the current round. */
+    private final Set<String> served = new HashSet<>();
+
     private @Nullable RelayedClient finishing;
     private int complete;
     private long bytes;
 
-    LargeFrames(ClientLimits limits) {
+    /** @param resume receives the clients that may be read again */
+    LargeFrames(ClientLimits limits, Consumer<RelayedClient> resume, LongSupplier clock) {
         this.limits = limits;
+        this.resume = resume;
+        this.clock = clock;
     }
 
     /** Counts the incomplete frame of a client, and returns whether its socket may be read. */
-    boolean mayRead(RelayedClient client, long now) {
+    boolean mayRead(RelayedClient client) {
         if (client.frames.awaitedLength() <= limits.smallFrameBytes()) {
             return true;
         }
         boolean isNew = !frames.containsKey(client);
         Frame frame = resize(client, client.frames.buffered());
         if (isNew || paused.remove(client)) {
-            frame.startPeriod(now);
+            frame.startPeriod(clock.getAsLong());
         }
-        if (isFull() && finishing == null && complete == 0) {
-            finishing = client;
+        if (!isFull() || client.equals(finishing)) {
+            return true;
         }
-        boolean allowed = !isFull() || client.equals(finishing);
-        if (!allowed) {
-            paused.add(client);
-        }
-        return allowed;
+        paused.add(client);
+        chooseFinishing();
+        return client.equals(finishing);
     }
 
     private Frame resize(RelayedClient client, long size) {
@@ -80,34 +89,43 @@ final class LargeFrames {
         }
     }
 
-    /** Forgets the frame of a client, and passes on the clients that may be read again. */
-    void release(RelayedClient client, Consumer<RelayedClient> resume, long now) {
+    /** Forgets the frame of a client, if it has one. */
+    void release(RelayedClient client) {
         Frame frame = frames.remove(client);
         if (frame != null) {
             bytes -= frame.bytes;
             complete -= frame.isComplete ? 1 : 0;
             paused.remove(client);
-            paused.forEach(resume);
             if (client.equals(finishing)) {
                 finishing = null;
-                preferAnotherUser(client.user, now);
+            }
+            if (isFull()) {
+                chooseFinishing();
+            } else {
+                paused.forEach(resume);
             }
         }
     }
 
-    /** Otherwise, each stalled client of one user would add its periods to the wait of all other users. */
-    private void preferAnotherUser(String user, long now) {
-        if (isFull() && complete == 0) {
-            paused.stream().filter(each -> !each.user.equals(user)).findFirst().ifPresent(next -> {
-                finishing = next;
-                paused.remove(next);
-                Objects.requireNonNull(frames.get(next)).startPeriod(now);
-            });
+    /** Users take turns. Otherwise, each stalled client of one user would add its periods to the wait of all other users. */
+    private void chooseFinishing() {
+        if (finishing != null || complete > 0 || paused.isEmpty()) {
+            return;
         }
+        if (paused.stream().allMatch(each -> served.contains(each.user))) {
+            served.clear();
+        }
+        RelayedClient next = paused.stream().filter(each -> !served.contains(each.user)).findFirst().orElseThrow();
+        served.add(next.user);
+        finishing = next;
+        paused.remove(next);
+        Objects.requireNonNull(frames.get(next)).startPeriod(clock.getAsLong());
+        resume.accept(next);
     }
 
     /** The clients that keep others waiting, because they have sent too little in the last second. */
-    List<RelayedClient> tooSlow(long now) {
+    List<RelayedClient> tooSlow() {
+        long now = clock.getAsLong();
         List<RelayedClient> slow = new ArrayList<>();
         frames.forEach((client, frame) -> {
             if (!frame.isComplete && !paused.contains(client) && now - frame.periodNanos >= PERIOD_NANOS) {

@@ -81,7 +81,7 @@ public final class Relay {
         this.limits = limits;
         checkNanos = host.now();
         window = new ForwardWindow(limits);
-        largeFrames = new LargeFrames(limits);
+        largeFrames = new LargeFrames(limits, ready::add, host::now);
         views = new ViewPublisher(limits, this::send, checkNanos);
     }
 
@@ -96,7 +96,7 @@ public final class Relay {
         ready.clear();
         unflushed.clear();
         window = new ForwardWindow(limits);
-        largeFrames = new LargeFrames(limits);
+        largeFrames = new LargeFrames(limits, ready::add, host::now);
         views = new ViewPublisher(limits, this::send, host.now());
     }
 
@@ -134,7 +134,7 @@ public final class Relay {
             host.send(new RelayMessage.Detach(client.route));
         }
         window.remove(client);
-        largeFrames.release(client, ready::add, host.now());
+        largeFrames.release(client);
         views.remove(client);
         client.audited.abandon();
         ready.remove(client);
@@ -178,7 +178,7 @@ public final class Relay {
     private void attach(RelayedClient client) {
         window.remove(client);
         if (client.waiting != null) {
-            largeFrames.release(client, ready::add, host.now());
+            largeFrames.release(client);
             ready.add(client);
         }
         client.setRoute(status.leader() == null ? 0 : ++lastNumber);
@@ -222,9 +222,9 @@ public final class Relay {
                 ready.add(client);
                 handle(client, FrameCodec.decodeUp(frame), state);
                 if (client.waiting == null) {
-                    largeFrames.release(client, ready::add, host.now());
+                    largeFrames.release(client);
                 }
-            } else if (!client.reading && largeFrames.mayRead(client, host.now())) {
+            } else if (!client.reading && largeFrames.mayRead(client)) {
                 client.reading = true;
                 client.silentSinceNanos = host.now();
                 client.socket.read();
@@ -289,7 +289,7 @@ public final class Relay {
         boolean fits = window.tryAdd(client, requests);
         if (fits) {
             client.waiting = null;
-            largeFrames.release(client, ready::add, host.now());
+            largeFrames.release(client);
             requests.bodies().forEach(body -> host.send(new RelayMessage.Requests(client.route, body)));
         }
         return fits;
@@ -357,7 +357,7 @@ public final class Relay {
         if (checkNanos - now <= 0) {
             checkNanos = now + CHECK_NANOS;
             largeFrames
-                    .tooSlow(now)
+                    .tooSlow()
                     .forEach(client ->
                             close(client, "the client sends a large call too slowly, while others wait", false));
             List.copyOf(clients).forEach(client -> check(client, now));

@@ -28,6 +28,7 @@ import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Actor;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,6 +38,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The refusals and limits of a relay, with one client and no leader that answers. The simulator covers the rest. */
 class RelayTest implements Relay.Host, RelaySocket {
@@ -218,6 +220,55 @@ class RelayTest implements Relay.Host, RelaySocket {
         turn();
 
         assertThat(closing().reason()).contains("a frame of");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void stalledLargeFramesDelayAnotherUserByOneTurnOfEachUser(int stalledUsers) {
+        serveAt(FeatureLevel.LATEST);
+        for (int client = 0; client < 90; client++) { // more than twice the limit
+            new Sender("stalled-" + client % stalledUsers).sendPartOfAFrame();
+        }
+        Sender honest = new Sender("honest");
+        honest.sendPartOfAFrame();
+        assertThat(honest.isRead).isFalse();
+
+        while (!honest.isRead && now < 60 * SECOND) {
+            now += SECOND / 10;
+            turn();
+        }
+
+        assertThat(now).isLessThanOrEqualTo(stalledUsers * (SECOND + SECOND / 10));
+    }
+
+    /** A client that sends only the start of a frame. */
+    private final class Sender implements RelaySocket {
+        private final RelayConnection own;
+        boolean isRead;
+
+        Sender(String user) {
+            own = relay.connect(user, (_, _) -> true, this);
+            turn();
+        }
+
+        void sendPartOfAFrame() {
+            isRead = false;
+            own.received(ByteBuffer.allocate(1 << 20).putInt(2 << 20).array());
+            turn();
+        }
+
+        @Override
+        public void read() {
+            isRead = true;
+        }
+
+        @Override
+        public void write(byte[] bytes, Runnable written) {
+            written.run();
+        }
+
+        @Override
+        public void close(String reason) {}
     }
 
     @Test
