@@ -4,7 +4,6 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.SettingsCodec;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.lock.LockQueue;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.map.MapProfile;
 import io.ngrid.node.state.queue.QueueProfile;
@@ -87,15 +86,5 @@ public sealed interface ObjectView {
                         state.pausedAfter(name),
                         state.hasBacklog(name),
                         subscriptions);
-    }
-
-    /** A client needs only the first waiter and itself, so that the arrival of another waiter does not change its view. */
-    static OfLock ofLock(@Nullable LockState lock, String client) {
-        if (lock == null || lock.queue().isEmpty()) {
-            return new OfLock(lock);
-        }
-        List<String> all = lock.queue().nodes();
-        List<String> known = all.indexOf(client) > 0 ? List.of(all.getFirst(), client) : List.of(all.getFirst());
-        return new OfLock(lock.with(new LockQueue(known, lock.queue().reservedUntil())));
     }
 }

@@ -5,11 +5,13 @@ import io.ngrid.node.client.remote.ObjectName;
 import io.ngrid.node.client.remote.ObjectView;
 import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.lock.LockQueue;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
 import io.ngrid.spi.FeatureLevel;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,6 +56,26 @@ final class ViewPublisher {
         /** Null if it has not been compared yet. */
         @Nullable
         ObjectView latest;
+
+        private LockQueue queue = LockQueue.EMPTY;
+
+        /** The members of {@link #queue}. A search of its list for each follower would take quadratic time. */
+        private Set<String> waiting = Set.of();
+
+        /** A client needs only the first waiter and itself, so that the arrival of another waiter does not change its view. */
+        @SuppressWarnings("ReferenceEquality") // a queue is immutable, and equals would take linear time
+        ObjectView viewOf(@Nullable LockState lock, String client) {
+            if (lock == null || lock.queue().isEmpty()) {
+                return new ObjectView.OfLock(lock);
+            }
+            if (lock.queue() != queue) {
+                queue = lock.queue();
+                waiting = new HashSet<>(queue.nodes());
+            }
+            String first = queue.nodes().getFirst();
+            List<String> known = waiting.contains(client) && !first.equals(client) ? List.of(first, client) : List.of(first);
+            return new ObjectView.OfLock(lock.with(new LockQueue(known, queue.reservedUntil())));
+        }
     }
 
     private final long unsentBytes;
@@ -186,7 +208,7 @@ final class ViewPublisher {
             view = new ObjectView.Absent();
         } else if (object.kind() == ObjectName.Kind.LOCK) {
             LockState lock = state.locks().get(object.name());
-            view = ObjectView.ofLock(
+            view = all.viewOf(
                     lock, Objects.requireNonNull(client.member).node().value());
             all.latest = new ObjectView.OfLock(lock).equals(all.latest) ? all.latest : null;
         } else {
