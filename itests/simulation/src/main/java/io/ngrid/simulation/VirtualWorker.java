@@ -2,6 +2,7 @@ package io.ngrid.simulation;
 
 import static io.ngrid.simulation.WorkerProfile.millis;
 
+import io.ngrid.node.client.GridClient;
 import io.ngrid.runtime.worker.core.Agent;
 import io.ngrid.runtime.worker.core.Agent.Role;
 import io.ngrid.runtime.worker.core.Effect;
@@ -16,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a real {@link WorkerCore} on a simulated node, in virtual time. It supervises, pauses and closes its {@link VirtualAgent}s as the product
+ * Runs a real {@link WorkerCore} on a simulated node or on the client beside it, in virtual time. It supervises, pauses and closes its {@link VirtualAgent}s as the product
  * does with threads, and shows every event and effect to a {@link CoreMonitor}. It stands still while its node is paused, and ends with that node.
  */
 final class VirtualWorker {
@@ -49,18 +50,18 @@ final class VirtualWorker {
     private boolean isTerminated;
 
     VirtualWorker(
-            WorkerWorkload workload, SimulatedNode node, String queue, WorkerProfile profile, SplittableRandom random) {
+            WorkerWorkload workload, SimulatedNode node, GridClient client, String queue, WorkerProfile profile, SplittableRandom random) {
         this.workload = workload;
         this.cluster = workload.cluster();
         this.node = node;
         this.starts = node.starts();
-        this.clock = node.client().leaseClock();
+        this.clock = client.leaseClock();
         this.queue = queue;
         this.profile = profile;
         this.random = random;
         this.owner = workload.nextCaller();
         this.name = "worker " + owner;
-        this.calls = new WorkerCalls(workload, node, queue, profile, random.split());
+        this.calls = new WorkerCalls(workload, node, client, queue, profile, random.split());
         this.core =
                 new WorkerCore(profile.settings(), profile.batchMax(), profile.batchWaitNanos(), random.split(), now());
         this.monitor = new CoreMonitor(new WorkerLedger(cluster.monitor(), name, queue, profile));

@@ -72,12 +72,12 @@ final class WorkerCalls {
     private Result.@Nullable Received lastReceived;
 
     WorkerCalls(
-            WorkerWorkload workload, SimulatedNode node, String queue, WorkerProfile profile, SplittableRandom random) {
+            WorkerWorkload workload, SimulatedNode node, GridClient client, String queue, WorkerProfile profile, SplittableRandom random) {
         this.workload = workload;
         this.monitor = workload.cluster().monitor().workers;
         this.cases = new StepCases(workload.cluster(), queue);
         this.node = node;
-        this.client = node.client();
+        this.client = client;
         this.queue = queue;
         this.profile = profile;
         this.random = random;

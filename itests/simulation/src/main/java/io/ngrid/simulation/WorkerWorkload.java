@@ -4,6 +4,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.ElementAction;
@@ -119,7 +120,17 @@ final class WorkerWorkload {
             calls.write(node, offer(queue));
         }
         if (startsWorker) {
-            startWorker(node, queue);
+            SimulatedClient remote = node.remote();
+            if (remote != null && remote.calls.canServe() && random.nextBoolean()) {
+                // A client's handle waits for the view of its queue too.
+                calls.track(
+                        node,
+                        remote.engine.follow(false, queue, state.appliedIndex(), timeoutNanos),
+                        _ -> startWorker(node, remote.calls, queue),
+                        () -> {});
+            } else {
+                startWorker(node, node.client(), queue);
+            }
         }
     }
 
@@ -142,8 +153,11 @@ final class WorkerWorkload {
         }
     }
 
-    private void startWorker(SimulatedNode node, String queue) {
-        VirtualWorker worker = new VirtualWorker(this, node, queue, WorkerProfile.any(random), random.split());
+    private void startWorker(SimulatedNode node, GridClient client, String queue) {
+        if (stopped) {
+            return;
+        }
+        VirtualWorker worker = new VirtualWorker(this, node, client, queue, WorkerProfile.any(random), random.split());
         workers.add(worker);
         worker.start();
         long lifeNanos = random.nextLong(WorkerProfile.pick(random, 500, 2_000, 5_000) * MILLI);

@@ -26,6 +26,13 @@ class ClientSimulationTest {
 
     @Test
     @Tag("proof")
+    void workersOnClientsPass() {
+        LongStream.rangeClosed(FIRST + 1, FIRST + 24)
+                .forEach(seed -> assertThat(new WorkerRun().apply(seed)).as("seed %d", seed).isEmpty());
+    }
+
+    @Test
+    @Tag("proof")
     void tenThousandShortLivesLeaveNothingBehind() {
         assertPasses(ClientSimulation.runShortLives(FIRST + 3, 10_000));
     }

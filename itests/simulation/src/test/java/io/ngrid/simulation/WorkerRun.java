@@ -43,6 +43,7 @@ public final class WorkerRun implements LongFunction<String> {
                 32 << 20,
                 Components.real(),
                 LINES ? System.out::println : null);
+        cluster.hasClients = plan.hasClients();
         for (int i = 0; i < nodes; i++) {
             cluster.add(new SimulatedNode.Machine(), plan.maxDelayNanos() / 20, plan.maxDelayNanos());
         }
