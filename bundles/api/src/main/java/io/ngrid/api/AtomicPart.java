@@ -95,4 +95,13 @@ public sealed interface AtomicPart {
      * @since 1.9
      */
     record Add(String map, byte[] key, long delta, Expiry expiry) implements AtomicPart {}
+
+    /**
+     * Cancels a job if it exists; see {@link DistributedQueue#cancelling}.
+     *
+     * @param queue the name of the queue
+     * @param job the ID of the job
+     * @since 1.13
+     */
+    record Cancel(String queue, JobId job) implements AtomicPart {}
 }

@@ -64,6 +64,17 @@ public interface Delivery<E> {
     int attempt();
 
     /**
+     * Returns whether a failure of this attempt makes the element a dead letter, because it has reached {@code max.deliveries}. A crash or an expiry
+     * can make a dead letter without any handler seeing its last attempt. Does not contact the cluster.
+     *
+     * @return false also if this node knows that the job has been replaced or cancelled, which a client does not know
+     * @since 1.13
+     */
+    default boolean isLastAttempt() {
+        return false;
+    }
+
+    /**
      * Returns the unique ID of this delivery.
      *
      * @return the ID
@@ -227,6 +238,16 @@ public interface Delivery<E> {
      * @since 1.4
      */
     default Optional<String> orderingKey() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the job ID with which the element was offered.
+     *
+     * @return the ID, if any
+     * @since 1.13
+     */
+    default Optional<JobId> jobId() {
         return Optional.empty();
     }
 

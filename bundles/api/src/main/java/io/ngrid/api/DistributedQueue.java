@@ -460,6 +460,25 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     boolean cancel(long sequence);
 
     /**
+     * Removes the current element with a job ID. If it is in flight, it may finish, but is not retried. Dead letters stay.
+     *
+     * @param job the ID with which the element was offered
+     * @return whether the job may have started
+     * @since 1.13
+     */
+    CancelResult cancel(JobId job);
+
+    /**
+     * Returns a part of an {@linkplain Grid#atomically atomic operation} that cancels a job like {@link #cancel(JobId)}. It never fails the
+     * operation, and reports no result.
+     *
+     * @param job the ID with which the element was offered
+     * @return the part
+     * @since 1.13
+     */
+    AtomicPart cancelling(JobId job);
+
+    /**
      * Appends an element with options, waiting up to the given time for capacity.
      *
      * @param element the element

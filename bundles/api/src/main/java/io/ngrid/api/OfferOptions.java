@@ -59,14 +59,16 @@ public final class OfferOptions {
     private final @Nullable Duration timeToLive;
     private final Extras extras;
 
-    /** The options that gateways for other protocols use. */
+    /** The options that few offers have. */
     @SuppressWarnings("ArrayRecordComponent") // The array is private, and the record is never compared.
     private record Extras(
             byte @Nullable [] attachment,
             Map<String, String> headers,
             boolean duplicateOmitted,
-            Set<String> unmatched) {
-        static final Extras NONE = new Extras(null, Map.of(), false, Set.of());
+            Set<String> unmatched,
+            @Nullable JobId job,
+            boolean replacing) {
+        static final Extras NONE = new Extras(null, Map.of(), false, Set.of(), null, false);
     }
 
     private OfferOptions(
@@ -98,15 +100,85 @@ public final class OfferOptions {
 
     /**
      * Delivers the element only after all earlier elements with this key have left the queue.
-     *
      * @param key 1 to {@value #MAX_ORDERING_KEY} characters
+     * @throws IllegalArgumentException if these options have a {@link JobId} with another key, or with none
      */
     public OfferOptions withOrderingKey(String key) {
+        checkOrderingKey(key);
+        JobId job = extras.job();
+        if (job != null) {
+            requireKeyOf(job, key);
+        }
+        return new OfferOptions(deduplicationKey, key, headers, delay, priority, timeToLive, extras);
+    }
+
+    static void checkOrderingKey(String key) {
         if (key.isEmpty() || key.length() > MAX_ORDERING_KEY) {
             throw new IllegalArgumentException(
                     "an ordering key of " + key.length() + " characters is not allowed: 1 to " + MAX_ORDERING_KEY);
         }
-        return new OfferOptions(deduplicationKey, wellFormed(key), headers, delay, priority, timeToLive, extras);
+        var _ = wellFormed(key);
+    }
+
+    /**
+     * Gives the element a job ID, and removes the element that has this ID, with its delay and its attempts. If that one is in flight, it may
+     * finish, but is not retried. Use this to reschedule or debounce a job. A topic refuses this option.
+     *
+     * @param job the ID, which also sets the ordering key
+     * @throws IllegalArgumentException if these options have another ordering key
+     * @since 1.13
+     */
+    public OfferOptions replacing(JobId job) {
+        return withJob(job, true);
+    }
+
+    /**
+     * Gives the element a job ID, and adds nothing if an element with this ID is waiting: the result is then {@link OfferResult.Status#KEPT}. If
+     * that element is in flight, this option acts like {@link #replacing}, so that the job runs again. A topic refuses this option.
+     *
+     * @param job the ID, which also sets the ordering key
+     * @throws IllegalArgumentException if these options have another ordering key
+     * @since 1.13
+     */
+    public OfferOptions keeping(JobId job) {
+        return withJob(job, false);
+    }
+
+    private OfferOptions withJob(JobId job, boolean replacing) {
+        Objects.requireNonNull(job, "job");
+        if (orderingKey != null && extras.job() == null) {
+            requireKeyOf(job, orderingKey);
+        }
+        Extras changed = new Extras(
+                extras.attachment(), extras.headers(), extras.duplicateOmitted(), extras.unmatched(), job, replacing);
+        return new OfferOptions(deduplicationKey, job.orderingKey(), headers, delay, priority, timeToLive, changed);
+    }
+
+    private static void requireKeyOf(JobId job, String key) {
+        if (!key.equals(job.orderingKey())) {
+            throw new IllegalArgumentException("the ordering key " + Printable.value(key) + " is not that of " + job
+                    + ": a job ID includes its key, so pass the key only to JobId.of(key, id)");
+        }
+    }
+
+    /**
+     * Returns the job ID.
+     *
+     * @return the ID, if any
+     * @since 1.13
+     */
+    public Optional<JobId> jobId() {
+        return Optional.ofNullable(extras.job());
+    }
+
+    /**
+     * Returns whether the offer replaces a waiting element with its job ID.
+     *
+     * @return {@code true} after {@link #replacing}
+     * @since 1.13
+     */
+    public boolean isReplacing() {
+        return extras.replacing();
     }
 
     /**
@@ -193,7 +265,12 @@ public final class OfferOptions {
             throw new IllegalArgumentException("a header of an attachment must have a name");
         }
         return with(new Extras(
-                attachment.clone(), Collections.unmodifiableMap(copy), extras.duplicateOmitted(), extras.unmatched()));
+                attachment.clone(),
+                Collections.unmodifiableMap(copy),
+                extras.duplicateOmitted(),
+                extras.unmatched(),
+                extras.job(),
+                extras.replacing()));
     }
 
     /**
@@ -204,7 +281,8 @@ public final class OfferOptions {
      * @since 1.5
      */
     public OfferOptions withDuplicateOmitted() {
-        return with(new Extras(extras.attachment(), extras.headers(), true, extras.unmatched()));
+        return with(new Extras(
+                extras.attachment(), extras.headers(), true, extras.unmatched(), extras.job(), extras.replacing()));
     }
 
     /**
@@ -219,8 +297,13 @@ public final class OfferOptions {
      * @since 1.5
      */
     public OfferOptions withUnmatchedSelectors(Collection<String> selectors) {
-        return with(
-                new Extras(extras.attachment(), extras.headers(), extras.duplicateOmitted(), Set.copyOf(selectors)));
+        return with(new Extras(
+                extras.attachment(),
+                extras.headers(),
+                extras.duplicateOmitted(),
+                Set.copyOf(selectors),
+                extras.job(),
+                extras.replacing()));
     }
 
     private OfferOptions with(Extras changed) {
@@ -324,7 +407,7 @@ public final class OfferOptions {
     }
 
     /** UTF-8 cannot store an unpaired surrogate, so different keys could otherwise become equal. */
-    private static String wellFormed(String text) {
+    static String wellFormed(String text) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
                 throw new IllegalArgumentException("'" + Printable.value(text) + "' contains an unpaired surrogate");

@@ -69,6 +69,15 @@ public interface QueueAdmin<E> {
     Optional<QueueElement<E>> get(long sequence);
 
     /**
+     * Returns the current element with a job ID, without removing or decoding it.
+     *
+     * @param job the ID with which the element was offered
+     * @return the element; empty if it has been acknowledged or cancelled, or is a dead letter
+     * @since 1.13
+     */
+    Optional<QueueElement<E>> get(JobId job);
+
+    /**
      * Deletes an element in any state. If it is in flight, its consumer is not interrupted, but gets a
      * {@link StaleDeliveryException} when it acknowledges the delivery, and a strict queue delivers the next element.
      *
@@ -83,7 +92,7 @@ public interface QueueAdmin<E> {
      *
      * @param sequence the sequence of the dead letter
      * @throws NotExecutedException if the element does not exist, is not a dead letter, is leased to a consumer of the
-     *     dead-letter queue, or does not fit into the queue
+     *     dead-letter queue, does not fit into the queue, or has the job ID of a current element
      */
     void retry(long sequence);
 
@@ -110,7 +119,8 @@ public interface QueueAdmin<E> {
      * @param targetQueue the name of an existing queue, which may be this one. It must have the same codec. Its class
      *     list must start with this queue's, or be empty if this queue's is empty
      * @return the sequence of the element in the target
-     * @throws NotExecutedException if the element or the target does not exist, or the target is incompatible or full
+     * @throws NotExecutedException if the element or the target does not exist, if the target is incompatible or full, or has a
+     *     current element with its job ID, or if the element was replaced or cancelled in flight
      * @throws StorageFullException if the disk is full
      * @throws IllegalArgumentException if the target is a dead-letter queue, or the element would expire there during its delay
      * @throws ConfigurationException if {@code targetQueue} is not a valid name

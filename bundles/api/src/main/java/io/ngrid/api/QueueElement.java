@@ -101,6 +101,16 @@ public interface QueueElement<E> {
     }
 
     /**
+     * Returns the job ID with which the element was offered.
+     *
+     * @return the ID, if any
+     * @since 1.13
+     */
+    default Optional<JobId> jobId() {
+        return Optional.empty();
+    }
+
+    /**
      * Returns the priority with which the element was offered.
      *
      * @return 0 to {@value OfferOptions#MAX_PRIORITY}

@@ -29,6 +29,7 @@
     <AD id="delivery.rate" name="delivery.rate" type="String" required="false" default="" description="Maximum number of deliveries per period in the whole cluster, such as 100/1m; none for no limit. Allowed: a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m, or none"/>
     <AD id="key.in.flight.max" name="key.in.flight.max" type="String" required="false" default="1" description="With order = fair, the maximum number of elements of one ordering key in flight. Only 1 keeps each key's order. Allowed: a whole number from 1"/>
     <AD id="key.rate" name="key.rate" type="String" required="false" default="" description="With order = fair, the maximum number of deliveries per period for each ordering key, such as 10/1s; none for no limit. Allowed: a count from 1 to 1000000000 per period from 1s to 366d, such as 100/1m, or none"/>
+    <AD id="key.capacity" name="key.capacity" type="String" required="false" default="" description="With order = fair, the maximum number of elements of one ordering key; none for no limit. Allowed: a whole number from 1, or none"/>
   </OCD>
   <Designate factoryPid="io.ngrid.policy">
     <Object ocdref="io.ngrid.policy"/>

@@ -69,11 +69,12 @@ enum CallPolicy {
         RETRY.assign(
                 queue,
                 "offer(Object,OfferOptions) offerAsync(Object,OfferOptions) offering(Object,OfferOptions) cancel(long)");
+        RETRY.assign(queue, "cancel(JobId) cancelling(JobId)");
         VIEW.assign(queue, "admin()");
         RETRY.assign(
                 QueueAdmin.class,
                 "list(ElementState,long,int) get(long) delete(long) retry(long) deliverNow(long) move(long,String)");
-        RETRY.assign(QueueAdmin.class, "scan() listBlocked(long,int) listScheduled(long,int)");
+        RETRY.assign(QueueAdmin.class, "get(JobId) scan() listBlocked(long,int) listScheduled(long,int)");
         RETRY_WITHOUT_CODEC.assign(QueueAdmin.class, "pause() resume() isPaused()");
         TRANSFER.assign(queue, "drainTo(Collection) drainTo(Collection,int)");
         ON_PROXY.assign(queue, "consume(ConsumerSettings,QueueListener)");
@@ -133,7 +134,7 @@ enum CallPolicy {
 
         RETRY.assign(Delivery.class, """
                 element() headers() orderingKey() priority() timeToLive() attachment()
-                sequence() attempt() id() isHeld() acking() withoutContent() reportHolder(String,boolean)
+                sequence() attempt() id() isHeld() acking() withoutContent() reportHolder(String,boolean) jobId() isLastAttempt()
                 ack() ackAsync() ackWith(AtomicPart[]) addToAck(AtomicPart[]) reject(String) extend(Duration) extendAsync(Duration)
                 nack() nack(Duration) nack(Duration,String) release() release(Duration) releaseAsync()""");
         RETRY.assign(WorkerDelivery.class, "fail(Duration,String,StackTraceText) backOff(Duration)");

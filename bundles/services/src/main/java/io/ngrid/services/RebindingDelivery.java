@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.runtime.ForwardingDelivery;
@@ -129,6 +130,16 @@ final class RebindingDelivery<E> implements Delivery<E>, WorkerDelivery, Forward
     @Override
     public Optional<String> orderingKey() {
         return received.orderingKey();
+    }
+
+    @Override
+    public Optional<JobId> jobId() {
+        return received.jobId();
+    }
+
+    @Override
+    public boolean isLastAttempt() {
+        return latest().isLastAttempt();
     }
 
     @Override

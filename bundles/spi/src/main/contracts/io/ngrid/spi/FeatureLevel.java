@@ -35,6 +35,12 @@ public final class FeatureLevel {
     /** Clients that hold no data have sessions, which they reach through a relay. */
     public static final int CLIENTS = 16;
 
+    /** Elements have job IDs, and the keys of a fair queue have a capacity. */
+    public static final int JOBS = 16;
+
+    /** In a fair queue, an element that is offered with a delay joins its ordering key only when it is due. */
+    public static final int DETACHED_DELAYS = 16;
+
     /** The highest level that this version supports. */
     public static final int LATEST = 16;
 

@@ -7,6 +7,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Expiry;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.JobId;
 import io.ngrid.api.LossPolicy;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
@@ -169,6 +170,7 @@ final class SampleCalls {
             case "boolean" -> true;
             case "int" -> 1;
             case "long" -> 1L;
+            case "JobId" -> JobId.of("absent");
             case "TimeUnit" -> TimeUnit.MILLISECONDS;
             case "Duration" -> method.equals("tryAcquire") ? Duration.ZERO : Contract.HOUR;
             case "Collection", "List" -> new ArrayList<>(List.of(element(parameter)));

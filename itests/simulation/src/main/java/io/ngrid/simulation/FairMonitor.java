@@ -1,6 +1,8 @@
 package io.ngrid.simulation;
 
+import io.ngrid.api.CancelResult;
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.JobId;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
@@ -12,6 +14,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.simulation.ModelElement.Content;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryOrder;
@@ -28,7 +31,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the turns [Q58] and the limits per key [Q59] in the queue of the {@link FairWorkload}, while its settings change [Q60]. It does not
+ * Checks the turns [Q58], the limits per key [Q59] [Q63], delays [Q61] and job IDs [Q62] in the queue of the {@link FairWorkload}, while its settings change [Q60]. It does not
  * predict results, so it needs neither turn numbers nor schedules. It follows the elements through the actions and results in the log, and
  * requires that each delivery is permitted, and that no call leaves an element that it had to take.
  */
@@ -86,6 +89,7 @@ final class FairMonitor {
                 }
                 element.due = element.due <= clock.now() ? 0 : element.due;
             }
+            removeSuperseded();
             removeExpired();
         }
     }
@@ -105,6 +109,8 @@ final class FairMonitor {
             received(receive, received);
         } else if (action instanceof DeliveryAction.Settling settling && result instanceof Result.Flag valid) {
             settled(settling, valid.value());
+        } else if (action instanceof ElementAction.CancelJob cancel && result instanceof Result.Count(long position)) {
+            cancelled(cancel, CancelResult.values()[(int) position]);
         } else if (action instanceof ElementAction operation) {
             operated(operation);
         }
@@ -148,13 +154,78 @@ final class FairMonitor {
     // ---- adding and removing
 
     private void offered(QueueAction.OfferWith offer, Result.Offered offered) {
+        Content content = Objects.requireNonNull(contents.get(Values.decode(Envelope.payload(offer.body()))));
+        ModelElement element = new ModelElement(offered.sequence(), content);
+        ModelElement current = current(element.job());
+        Result.Verdict expected = verdictOf(element, current);
+        require(
+                offered.verdict() == expected
+                        && (expected != Result.Verdict.KEPT
+                                || offered.sequence() == Objects.requireNonNull(current).sequence),
+                expected == Result.Verdict.KEY_FULL || offered.verdict() == Result.Verdict.KEY_FULL ? "[Q63]" : "[Q62]",
+                () -> "the offer of " + element + " returned " + offered + " instead of " + expected);
+        note(expected == Result.Verdict.KEPT, MessagingCase.JOB_KEPT);
+        note(expected == Result.Verdict.KEY_FULL, MessagingCase.KEY_CAPACITY_REACHED);
         if (offered.verdict() == Result.Verdict.DONE) {
-            Content content = Objects.requireNonNull(contents.get(Values.decode(Envelope.payload(offer.body()))));
-            ModelElement element = new ModelElement(offered.sequence(), content);
             element.due = offer.delayNanos() == 0 ? 0 : clock.after(offer.delayNanos());
+            element.joinsWhenDue =
+                    element.due != 0 && isFair() && monitor.levels.committed() >= FeatureLevel.DETACHED_DELAYS;
             content.options().timeToLive().ifPresent(ttl -> element.expires = clock.after(ttl.toNanos()));
-            add(element);
+            add(element); // first, so that the key keeps its turn and its hold
+            if (current != null) {
+                note(!current.isInFlight(), MessagingCase.JOB_REPLACED);
+                note(
+                        !current.isInFlight() && keyOf(current).heldUntil > clock.now(),
+                        MessagingCase.JOB_REPLACED_DURING_HOLD);
+                displace(current);
+            }
         }
+    }
+
+    private Result.Verdict verdictOf(ModelElement offered, @Nullable ModelElement current) {
+        if (current != null && !current.isInFlight()) {
+            return offered.content.options().isReplacing() ? Result.Verdict.DONE : Result.Verdict.KEPT;
+        }
+        Long limit = offered.key() == null ? null : Settings.KEY_CAPACITY.get(settings);
+        if (limit != null && keyOf(offered).elements.size() >= limit) {
+            return Result.Verdict.KEY_FULL;
+        }
+        return elements.size() < FairWorkload.CAPACITY ? Result.Verdict.DONE : Result.Verdict.FULL;
+    }
+
+    private @Nullable ModelElement current(@Nullable JobId job) {
+        return elements.values().stream()
+                .filter(element -> job != null && job.equals(element.job()) && !element.superseded)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void displace(ModelElement current) {
+        current.superseded = true;
+        note(current.isInFlight(), MessagingCase.LEASE_SUPERSEDED);
+        removeSuperseded();
+    }
+
+    /** They leave without a dead letter, so no retry may find them. */
+    private void removeSuperseded() {
+        for (ModelElement element : List.copyOf(elements.values())) {
+            if (element.superseded && !element.isInFlight()) {
+                remove(element);
+            }
+        }
+    }
+
+    private void cancelled(ElementAction.CancelJob cancel, CancelResult result) {
+        List<ModelElement> all = elements.values().stream()
+                .filter(element -> element.job() instanceof JobId job
+                        && Envelope.digest(job).equals(cancel.job()))
+                .toList();
+        CancelResult expected = all.stream().anyMatch(element -> element.delivered || element.redriven)
+                ? CancelResult.MAYBE_STARTED
+                : all.isEmpty() ? CancelResult.NOT_FOUND : CancelResult.CANCELLED;
+        require(result == expected, "[Q62]", () -> "cancelling " + all + " returned " + result);
+        note(result == CancelResult.CANCELLED, MessagingCase.JOB_CANCELLED);
+        all.forEach(this::displace);
     }
 
     private void add(ModelElement element) {
@@ -164,7 +235,9 @@ final class FairMonitor {
 
     private void remove(ModelElement element) {
         elements.remove(element.sequence);
-        removed.put(element.sequence, element.content);
+        if (!element.superseded) {
+            removed.put(element.sequence, element.content);
+        }
         ModelKey key = keyOf(element);
         key.remove(element);
         if (key.name == null) { // they lose their turn while none is ready, even within an entry
@@ -211,13 +284,27 @@ final class FairMonitor {
     private void returned(ModelElement element, long delayNanos) {
         keyOf(element).endLease(element);
         element.due = delayNanos == 0 ? 0 : clock.after(delayNanos);
-        removeIfExpired(element);
+        removeSuperseded();
+        if (!element.superseded) {
+            removeIfExpired(element);
+        }
     }
 
     private void operated(ElementAction action) {
         if (action instanceof ElementAction.Retry retry) {
-            ModelElement element =
-                    new ModelElement(retry.sequence(), Objects.requireNonNull(removed.remove(retry.sequence())));
+            Content content = removed.remove(retry.sequence());
+            require(
+                    content != null,
+                    "[Q62]",
+                    () -> "the superseded element " + retry.sequence() + " was a dead letter");
+            if (content == null) {
+                return;
+            }
+            ModelElement element = new ModelElement(retry.sequence(), content);
+            require(
+                    current(element.job()) == null,
+                    "[Q62]",
+                    () -> element + " is retried, although its job ID is taken");
             element.redriven = true;
             add(element);
         } else if (action instanceof ElementAction.DeliverNow deliver) {
@@ -275,6 +362,7 @@ final class FairMonitor {
             granted(element);
             element.due = 0;
             element.receipt = received.receipt();
+            element.delivered = true;
             element.leaseEnd = clock.after(action.leaseNanos());
         }
         if (action instanceof DeliveryAction.Receive receive
@@ -312,6 +400,10 @@ final class FairMonitor {
                     () -> "hold: " + element + " is delivered, but its key is held until " + key.heldUntil);
             requireNext(element);
             note(key.heldUntil != 0, MessagingCase.DELIVERED_AFTER_HOLD);
+            note(
+                    key.isSerial()
+                            && key.elements.stream().anyMatch(other -> other.isDetached() && other.sequence < sequence),
+                    MessagingCase.DELAY_OVERTAKEN);
             note(!follows && key.usedSlots() > 0, MessagingCase.KEY_USED_SEVERAL_SLOTS);
             note(!key.isSerial() && key.hasRetryBefore(element), MessagingCase.RETRY_OVERTAKEN);
         }

@@ -1,9 +1,11 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.OptionActions;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.DeliveryAction;
@@ -14,6 +16,7 @@ import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import io.ngrid.spi.settings.DeliveryOrder;
 import io.ngrid.spi.settings.Settings;
@@ -34,7 +37,7 @@ final class FairWorkload {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final String QUEUE = FairMonitor.QUEUE;
-    private static final int CAPACITY = 40;
+    static final int CAPACITY = 40;
 
     /** Without a limit on deliveries, no element is delivered alone [Q10]. */
     private static final QueueSettings PLAIN =
@@ -57,6 +60,7 @@ final class FairWorkload {
 
     private final List<Long> rejected = new ArrayList<>();
     private final List<CompletableFuture<?>> pending = new ArrayList<>();
+    private final boolean hasJobs;
     private long lastReleased = 1;
     private boolean stopped;
 
@@ -67,6 +71,7 @@ final class FairWorkload {
         this.random = new SplittableRandom(plan.seed() * 31 + 23);
         this.timeoutNanos = plan.operationTimeoutNanos();
         this.callsPerChange = (int) Plan.pick(random, 10, 30, 80);
+        this.hasJobs = plan.hasJobs();
         monitor.activate();
         cluster.onCrash(node -> pending.clear()); // the calls of a crashed node never complete
     }
@@ -101,13 +106,16 @@ final class FairWorkload {
         GridState state = node.client().state();
         ReadOnlyQueue queue = state == null ? null : state.queue(QUEUE);
         int kind = random.nextInt(100);
+        boolean usesJobs = hasJobs && node.client().level() >= FeatureLevel.JOBS;
         if (queue == null) {
             write(node, new CatalogAction.DefineQueue(PLAIN, false));
         } else if (random.nextInt(queue.isFair() ? callsPerChange : 10) == 0) {
-            write(node, new CatalogAction.DefineQueue(anySettings(), true));
+            write(node, new CatalogAction.DefineQueue(anySettings(usesJobs), true));
+        } else if (usesJobs && kind < 4) {
+            write(node, OptionActions.cancel(QUEUE, anyJob(anyTenant())));
         } else if (kind < 35) {
             for (int i = random.nextInt(4); i >= 0; i--) {
-                write(node, anyOffer());
+                write(node, anyOffer(usesJobs));
             }
         } else if (kind < 42) {
             operate(node, queue);
@@ -126,7 +134,7 @@ final class FairWorkload {
         }
     }
 
-    private QueueSettings anySettings() {
+    private QueueSettings anySettings(boolean usesJobs) {
         int kind = random.nextInt(10);
         DeliveryOrder order = kind < 7 ? DeliveryOrder.FAIR : kind < 9 ? DeliveryOrder.NORMAL : DeliveryOrder.STRICT;
         DeliverySettings settings = Settings.withOrder(PLAIN.deliveries(), order)
@@ -136,6 +144,7 @@ final class FairWorkload {
                 order == DeliveryOrder.FAIR
                         ? settings.withOption("key.rate", sometimes(2, KEY_RATES))
                                 .withOption("key.in.flight.max", sometimes(1, List.of("1", "1", "2", "2", "4")))
+                                .withOption("key.capacity", usesJobs ? sometimes(2, List.of("1", "3", "8")) : null)
                         : settings);
     }
 
@@ -144,17 +153,30 @@ final class FairWorkload {
     }
 
     /** Most elements have the same priority, because only those compete for turns. */
-    private Action anyOffer() {
-        int tenant = random.nextInt(3) == 0 ? 1 : random.nextInt(5);
-        OfferOptions options = tenant == 0 ? OfferOptions.NONE : OfferOptions.NONE.withOrderingKey("tenant-" + tenant);
+    private Action anyOffer(boolean usesJobs) {
+        String tenant = anyTenant();
+        OfferOptions options = tenant == null ? OfferOptions.NONE : OfferOptions.NONE.withOrderingKey(tenant);
+        if (usesJobs && random.nextInt(3) > 0) {
+            options = random.nextBoolean() ? options.replacing(anyJob(tenant)) : options.keeping(anyJob(tenant));
+        }
         options = random.nextInt(6) == 0 ? options.withPriority(random.nextBoolean() ? 1 : 8) : options;
         options = random.nextInt(8) == 0 ? options.withDelay(Duration.ofNanos(anyNanos())) : options;
         options =
                 random.nextInt(8) == 0 ? options.withTimeToLive(options.delay().plusNanos(2 * anyNanos())) : options;
         long value = recorder.newValue();
-        byte[] body = Envelope.wrap(Values.encode(value, 0), options);
-        monitor.contents.put(value, new ModelElement.Content(value, options, body.length));
-        return new QueueAction.OfferWith(QUEUE, body, null, options.delay().toNanos());
+        QueueAction.OfferWith offer = OptionActions.offer(QUEUE, Values.encode(value, 0), options);
+        monitor.contents.put(
+                value, new ModelElement.Content(value, options, offer.element().length()));
+        return offer;
+    }
+
+    private @Nullable String anyTenant() {
+        int tenant = random.nextInt(3) == 0 ? 1 : random.nextInt(5);
+        return tenant == 0 ? null : "tenant-" + tenant;
+    }
+
+    private JobId anyJob(@Nullable String tenant) {
+        return new JobId(tenant, "job-" + random.nextInt(3));
     }
 
     private void operate(SimulatedNode node, ReadOnlyQueue queue) {

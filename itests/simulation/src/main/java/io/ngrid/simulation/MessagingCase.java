@@ -64,5 +64,13 @@ public enum MessagingCase {
     DELIVERED_AFTER_HOLD,
     BECAME_FAIR,
     CEASED_TO_BE_FAIR,
-    SLOTS_LOWERED_BELOW_USE
+    SLOTS_LOWERED_BELOW_USE,
+    /** An element passed an earlier one of its key, whose delay had not ended. This and all later cases need feature level 16. */
+    DELAY_OVERTAKEN,
+    JOB_KEPT,
+    JOB_REPLACED,
+    JOB_REPLACED_DURING_HOLD,
+    JOB_CANCELLED,
+    LEASE_SUPERSEDED,
+    KEY_CAPACITY_REACHED
 }

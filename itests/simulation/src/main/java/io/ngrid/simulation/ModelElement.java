@@ -1,5 +1,6 @@
 package io.ngrid.simulation;
 
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,15 @@ final class ModelElement {
     /** Whether a lease has ended. Without a counted attempt, that still distinguishes a backoff from a delay. */
     boolean returned;
 
+    /** Whether its delay blocks nothing, so that it joins its key only when it is due [Q61]. */
+    boolean joinsWhenDue;
+
+    /** Whether its job was replaced or cancelled while it was in flight [Q62]. */
+    boolean superseded;
+
+    /** Whether it has ever been leased. */
+    boolean delivered;
+
     ModelElement(long sequence, Content content) {
         this.sequence = sequence;
         this.content = content;
@@ -64,6 +74,15 @@ final class ModelElement {
         return content.options().orderingKey().orElse(null);
     }
 
+    @Nullable
+    JobId job() {
+        return content.options().jobId().orElse(null);
+    }
+
+    boolean isDetached() {
+        return joinsWhenDue && !delivered && due != 0;
+    }
+
     int priority() {
         return content.options().priority();
     }
@@ -84,6 +103,7 @@ final class ModelElement {
     public String toString() {
         return sequence + "(" + (isInFlight() ? "in flight" : blocked ? "blocked" : due == 0 ? "ready" : "waiting")
                 + ", priority " + priority() + (key() == null ? "" : ", " + key())
-                + (expires == NEVER ? "" : ", expires " + expires) + (redriven ? ", redriven" : "") + ")";
+                + (expires == NEVER ? "" : ", expires " + expires) + (job() == null ? "" : ", " + job())
+                + (superseded ? ", superseded" : "") + (redriven ? ", redriven" : "") + ")";
     }
 }

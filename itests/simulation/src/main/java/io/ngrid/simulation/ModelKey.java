@@ -81,9 +81,12 @@ final class ModelKey {
         if (isSerial()) {
             // An element that has been delivered stays active, even if another one now precedes it [Q27].
             boolean hasRedriven = elements.stream().anyMatch(element -> element.redriven);
+            // So does one that was active when an earlier element joined the key [Q61].
+            boolean mayBeActive = true;
             for (ModelElement element : waiting) {
-                if (found.isEmpty() || (element.returned && hasRedriven)) {
+                if (!element.isDetached() && (mayBeActive || (element.returned && hasRedriven))) {
                     found.add(element);
+                    mayBeActive &= element.joinsWhenDue;
                 }
             }
             return found;

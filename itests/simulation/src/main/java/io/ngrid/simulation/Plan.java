@@ -86,6 +86,7 @@ record Plan(
     static final long LAST_SEED_WITHOUT_WORKERS = 11_000_000;
     static final long LAST_SEED_WITHOUT_FAIR_QUEUES = 12_000_000;
     static final long LAST_SEED_WITHOUT_CLIENTS = 14_000_000;
+    static final long LAST_SEED_WITHOUT_JOBS = 15_000_000;
 
     /** Counts and names are not scaled, so a frame must stay large enough for the lists of sequences in a message. */
     private static final SizeLimits SCALED_LIMITS = new SizeLimits(128 << 10);
@@ -261,6 +262,11 @@ record Plan(
     /** Whether values are large enough to fill the log, and checkpoints may leave them there. With small bounds, such values would only build up a backlog. */
     boolean sharesBodies() {
         return seed > LAST_SEED_WITHOUT_KEYS && seed % 2 == 1 && !variations.contains(Variation.SMALL_BOUNDS);
+    }
+
+    /** Whether the elements of the fair queue have job IDs, and its keys a capacity, once the cluster is at level 16. */
+    boolean hasJobs() {
+        return seed > LAST_SEED_WITHOUT_JOBS;
     }
 
     /** Whether a client runs beside each node, and makes the calls of several workloads. */

@@ -67,11 +67,11 @@ final class StepCases {
     private void reachedBeforeReceive(Result.Verdict verdict) {
         monitor.reached(
                 switch (verdict) {
-                    case FULL -> CoordinationCase.JOINED_STEP_FULL;
+                    case FULL, KEY_FULL -> CoordinationCase.JOINED_STEP_FULL;
                     case CHANGED -> CoordinationCase.JOINED_STEP_CHANGED;
                     case DUPLICATE -> CoordinationCase.JOINED_STEP_DUPLICATE;
                     case STALE -> CoordinationCase.JOINED_STEP_STALE;
-                    case DONE, LOCK_LOST -> CoordinationCase.JOINED_STEP_DONE;
+                    case DONE, KEPT, LOCK_LOST -> CoordinationCase.JOINED_STEP_DONE;
                 });
         if (verdict == Result.Verdict.FULL || verdict == Result.Verdict.DUPLICATE) {
             if (queue.equals(KeyMonitor.QUEUE)) {

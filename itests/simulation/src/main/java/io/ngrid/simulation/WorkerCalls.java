@@ -49,9 +49,9 @@ final class WorkerCalls {
                 return outcome == Outcome.NOT_EXECUTED ? Verdict.REFUSED : Verdict.FAILED;
             }
             return switch (step) {
-                case DONE, STALE -> Verdict.SETTLED;
+                case DONE, KEPT, STALE -> Verdict.SETTLED;
                 case DUPLICATE -> Verdict.DONE;
-                case FULL, CHANGED, LOCK_LOST -> Verdict.UNFINISHED;
+                case FULL, KEY_FULL, CHANGED, LOCK_LOST -> Verdict.UNFINISHED;
             };
         }
     }
@@ -72,7 +72,12 @@ final class WorkerCalls {
     private Result.@Nullable Received lastReceived;
 
     WorkerCalls(
-            WorkerWorkload workload, SimulatedNode node, GridClient client, String queue, WorkerProfile profile, SplittableRandom random) {
+            WorkerWorkload workload,
+            SimulatedNode node,
+            GridClient client,
+            String queue,
+            WorkerProfile profile,
+            SplittableRandom random) {
         this.workload = workload;
         this.monitor = workload.cluster().monitor().workers;
         this.cases = new StepCases(workload.cluster(), queue);
@@ -250,9 +255,9 @@ final class WorkerCalls {
 
     private static Outcome outcomeOf(Result.Verdict verdict) {
         return switch (verdict) {
-            case DONE -> Outcome.DONE;
+            case DONE, KEPT -> Outcome.DONE;
             case STALE -> Outcome.STALE;
-            case FULL, CHANGED, DUPLICATE, LOCK_LOST -> Outcome.FAILED;
+            case FULL, KEY_FULL, CHANGED, DUPLICATE, LOCK_LOST -> Outcome.FAILED;
         };
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,9 @@ import org.junit.jupiter.api.Test;
 class FairSeedsTest {
     static final EnumSet<MessagingCase> CASES =
             EnumSet.range(MessagingCase.TURN_BEFORE_OLDER_ELEMENT, MessagingCase.SLOTS_LOWERED_BELOW_USE);
+
+    static final EnumSet<MessagingCase> JOB_CASES =
+            EnumSet.range(MessagingCase.DELAY_OVERTAKEN, MessagingCase.KEY_CAPACITY_REACHED);
 
     private static final int RUNS_PER_CASE = 2;
 
@@ -39,5 +43,16 @@ class FairSeedsTest {
                     .forEach(each -> missingRuns.computeIfPresent(each, (key, runs) -> runs == 1 ? null : runs - 1));
         });
         assertThat(missingRuns).isEmpty();
+    }
+
+    /** [Q61] [Q62] [Q63] */
+    @Test
+    @Tag("slow")
+    void runsOfTheFairQueueAloneReachEveryCaseOfJobs() {
+        Set<MessagingCase> missing = EnumSet.copyOf(JOB_CASES);
+        for (long seed = FairRun.FIRST_SEED; seed < FairRun.FIRST_SEED + 40 && !missing.isEmpty(); seed++) {
+            missing.removeAll(FairRun.run(seed));
+        }
+        assertThat(missing).isEmpty();
     }
 }

@@ -58,6 +58,7 @@ class SimulationTest {
     void seedsWithTopicsPassAndReachEveryCase() {
         Set<MessagingCase> missing = EnumSet.complementOf(DeliveryLimitsTest.CASES);
         missing.removeAll(FairSeedsTest.CASES);
+        missing.removeAll(FairSeedsTest.JOB_CASES);
         LongStream seeds = LongStream.concat(LongStream.of(26_233), LongStream.rangeClosed(26_001, 26_200));
         for (long seed : seeds.toArray()) {
             if (!missing.isEmpty() && Plan.of(seed, Options.any()).hasMessaging()) {

@@ -40,9 +40,10 @@ final class Handover {
      * Nothing was sent.
      *
      * @param suspects the rows among which the cause is. If the batch had several rows, they can all be valid by themselves
-     * @param alone whether the batch had only one row
+     * @param alone whether the only suspect is the first row, and is refused by itself
+     * @param fitting the number of leading suspects that fit; 0 if that is unknown
      */
-    record Refused(List<Row> suspects, boolean alone, Cause cause, String reason) implements Result {}
+    record Refused(List<Row> suspects, boolean alone, int fitting, Cause cause, String reason) implements Result {}
 
     /** What a refusal of a single row is due to. */
     enum Cause {
@@ -152,16 +153,18 @@ final class Handover {
         return switch (result.status()) {
             case DONE -> new Sent(rows);
             case CHANGED -> new Conflict();
-            case FULL -> full(rows, rows.get(result.part()).destination());
+            case FULL -> full(rows, result.part());
             case DUPLICATE, LOCK_LOST -> throw new IllegalStateException("unexpected result " + result);
         };
     }
 
-    private static Refused full(List<Row> rows, String destination) {
-        List<Row> suspects = rows.stream()
+    /** The parts apply in order, so those before the position have fitted. */
+    private static Refused full(List<Row> rows, int position) {
+        String destination = rows.get(position).destination();
+        List<Row> suspects = rows.subList(0, position + 1).stream()
                 .filter(row -> row.destination().equals(destination))
                 .toList();
-        return new Refused(suspects, rows.size() == 1, Cause.CAPACITY, "it is full");
+        return new Refused(suspects, position == 0, suspects.size() - 1, Cause.CAPACITY, "it is full");
     }
 
     /** Rethrows an exception that is not due to the rows. */
@@ -178,7 +181,7 @@ final class Handover {
             cause = e instanceof IllegalArgumentException ? Cause.ROW : Cause.DESTINATION;
         }
         String reason = Printable.message(Objects.requireNonNullElseGet(e.getMessage(), e::toString));
-        return new Refused(rows, rows.size() == 1, cause, reason);
+        return new Refused(rows, rows.size() == 1, 0, cause, reason);
     }
 
     private SharedMap<String, byte[]> batches() {

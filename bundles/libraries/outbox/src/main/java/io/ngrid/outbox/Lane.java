@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A queue or topic whose rows are sent in batches of their own after a refusal, so that they delay no others. The size of those batches is
- * halved until it fits the free capacity, or until the refused row is alone.
+ * A queue or topic whose rows are sent in batches of their own after a refusal, so that they delay no others. Those batches shrink
+ * until they fit the free capacity, or until the refused row comes first.
  */
 final class Lane {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -68,9 +68,9 @@ final class Lane {
         return rows == 0 || rows == Selection.MAX_ROWS;
     }
 
-    /** Makes the next batch smaller than one with this number of rows, if possible. */
+    /** Limits the next batch to this number of rows, or to one. */
     void shrink(int rows, long nowNanos) {
-        limit = Math.max(1, rows / 2);
+        limit = Math.max(1, rows);
         dueNanos = nowNanos;
     }
 

@@ -2,16 +2,19 @@ package io.ngrid.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ngrid.api.JobId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The row that a call inserts on the application's connection.
+ * @param orderingKey the rows with equal values keep their order; null if that of this row does not matter
  *
  * @param content see {@link RowContent}
  */
@@ -22,6 +25,11 @@ record NewRow(UUID cluster, String destination, @Nullable String orderingKey, by
 
     private static final String INSERT =
             "INSERT INTO ngrid_outbox (token, destination, key_hash, content, created_at, cluster_id, last_error)";
+
+    /** The calls for one job must keep their order, also without an ordering key. */
+    static String orderOf(JobId job) {
+        return Objects.requireNonNullElse(job.orderingKey(), job.id());
+    }
 
     /** Inserts the row only if the connection's table is this one. The check costs no further request. */
     boolean insertInto(Connection connection, Table table) throws SQLException {

@@ -4,6 +4,7 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Grid;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeState;
@@ -171,6 +172,23 @@ public final class Outbox implements AutoCloseable {
         publish(connection, (SharedTopic<E>) topic, element, options);
     }
 
+    /**
+     * Cancels a job if the connection's transaction commits, with the exceptions of
+     * {@link #offer(Connection, DistributedQueue, Object, OfferOptions)}. The job can still start until the relay has sent the row. The calls for
+     * one ID apply in their order, if each follows the commit of the previous one.
+     *
+     * @param connection a connection with an open transaction
+     * @param queue the queue
+     * @param job the ID with which the element was offered
+     * @throws SQLException if the row cannot be inserted
+     * @since 1.13
+     */
+    public void cancel(Connection connection, DistributedQueue<?> queue, JobId job) throws SQLException {
+        UUID cluster = clusterFor(connection);
+        AtomicPart.Cancel cancel = (AtomicPart.Cancel) queue.cancelling(job);
+        var _ = insertRow(connection, new NewRow(cluster, cancel.queue(), NewRow.orderOf(job), RowContent.encode(job)));
+    }
+
     /** Makes the relay read the table now. Without this call after a commit, the elements wait for its next poll. Does not block. */
     public void wakeUp() {
         relay.wakeUp();
@@ -185,12 +203,16 @@ public final class Outbox implements AutoCloseable {
         relay.close();
     }
 
-    private void insert(Connection connection, Supplier<AtomicPart> encoder) throws SQLException {
+    private UUID clusterFor(Connection connection) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("the outbox needs an open transaction, but the connection is in auto-commit"
                     + " mode; call setAutoCommit(false) before the writes that the element belongs to");
         }
-        UUID cluster = grid.clusterId().orElseGet(this::awaitCluster);
+        return grid.clusterId().orElseGet(this::awaitCluster);
+    }
+
+    private void insert(Connection connection, Supplier<AtomicPart> encoder) throws SQLException {
+        UUID cluster = clusterFor(connection);
         AtomicPart.OfferWithOptions offer = (AtomicPart.OfferWithOptions) encoder.get();
         requireDeliverable(offer.options());
         TraceHook hook = Tracing.hook();
@@ -236,11 +258,15 @@ public final class Outbox implements AutoCloseable {
 
     private void insertRow(Connection connection, UUID cluster, AtomicPart.OfferWithOptions offer, OfferOptions options)
             throws SQLException {
-        NewRow row = new NewRow(
-                cluster,
-                offer.queue(),
-                options.orderingKey().orElse(null),
-                RowContent.encode(offer.element(), options));
+        String order =
+                options.jobId().map(NewRow::orderOf).or(options::orderingKey).orElse(null);
+        NewRow row = new NewRow(cluster, offer.queue(), order, RowContent.encode(offer.element(), options));
+        insertRow(connection, row).creations().addIfUnconfirmed(offer);
+    }
+
+    /** Returns the relay of the connection's table. */
+    private RelayThread insertRow(Connection connection, NewRow row) throws SQLException {
+        UUID cluster = row.cluster();
         RelayThread sender = relay;
         Table table = isRouted ? null : relay.admission().servingTable(cluster);
         if (table == null || !row.insertInto(connection, table)) {
@@ -251,8 +277,8 @@ public final class Outbox implements AutoCloseable {
                 isRouted = true;
             }
         }
-        sender.creations().addIfUnconfirmed(offer);
         sender.expectCommit();
+        return sender;
     }
 
     private void insertTraced(

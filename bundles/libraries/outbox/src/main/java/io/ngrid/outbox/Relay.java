@@ -1,5 +1,6 @@
 package io.ngrid.outbox;
 
+import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Grid;
 import io.ngrid.api.QueueSettings;
 import java.sql.SQLException;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,11 @@ final class Relay {
 
     private static final long MIN_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 60_000;
+
+    /** The pauses of a row whose ordering key is full double up to a second. It is ordinary backpressure until then. */
+    private static final long MIN_KEY_RETRY_MILLIS = 8;
+
+    private static final int KEY_RETRY_DOUBLINGS = 7;
 
     /** More than an element needs in a queue in addition to its row's content. */
     private static final int ELEMENT_OVERHEAD_BYTES = 64;
@@ -44,6 +51,9 @@ final class Relay {
     private final Map<String, Lane> lanes = new HashMap<>();
     private boolean retriesMayBeDue;
     private long retriesResumeNanos = System.nanoTime();
+
+    /** The earliest retry of a full key that this relay has scheduled. {@link #checkRetries} finds the others. */
+    private @Nullable Long keyRetryNanos;
 
     /** Each search for a due row continues after this ID, so that retrying all reads the table once. */
     private long retriedId = Long.MIN_VALUE;
@@ -71,9 +81,9 @@ final class Relay {
 
     /** The time until {@link #sendDelayed} has work; {@link Long#MAX_VALUE} if none is known. */
     long nanosUntilDelayed() {
-        return retriesMayBeDue
-                ? 0
-                : nextLane().map(lane -> lane.dueNanos() - System.nanoTime()).orElse(Long.MAX_VALUE);
+        long now = System.nanoTime();
+        long lane = nextLane().map(next -> next.dueNanos() - now).orElse(Long.MAX_VALUE);
+        return retriesMayBeDue ? 0 : keyRetryNanos == null ? lane : Math.min(lane, keyRetryNanos - now);
     }
 
     /** Serves the lanes and the refused rows that are due, for one turn. Returns whether rows may have become ordinary. */
@@ -83,6 +93,10 @@ final class Relay {
             Lane lane = nextLane().orElse(null);
             if (lane != null && lane.dueNanos() - System.nanoTime() <= 0) {
                 released |= send(lane);
+            }
+            if (keyRetryNanos != null && keyRetryNanos - System.nanoTime() <= 0) {
+                keyRetryNanos = null;
+                checkRetries();
             }
             if (retriesMayBeDue) {
                 released |= retry();
@@ -128,7 +142,7 @@ final class Relay {
         return switch (handover.send(Selection.dueRetry(retriedId, now, now + 2 * MAX_RETRY_MILLIS))) {
             case Handover.Refused refused -> {
                 retriedId = refused.suspects().getFirst().id();
-                if (!markRefused(refused.suspects().getFirst(), reasonOf(refused))) {
+                if (!markRefused(refused)) {
                     retriesMayBeDue = false; // each locked row delays the others by a second
                     retriesResumeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_RETRY_MILLIS);
                 }
@@ -138,7 +152,9 @@ final class Relay {
                 retriesMayBeDue = !rows.isEmpty();
                 retriedId = retriesMayBeDue ? rows.getFirst().id() : Long.MIN_VALUE;
                 for (Row row : rows) {
-                    LOG.info("{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id());
+                    if (row.attempts() > KEY_RETRY_DOUBLINGS || !hasLimitedKey(row)) {
+                        LOG.info("{} row={}: the outbox has sent the row", Lane.describe(row.destination()), row.id());
+                    }
                 }
                 yield retriesMayBeDue;
             }
@@ -151,12 +167,14 @@ final class Relay {
         if (!refused.alone()) {
             refused.suspects().stream()
                     .collect(Collectors.groupingBy(Row::destination))
-                    .forEach((destination, rows) -> lane(destination, now).shrink(rows.size(), now));
+                    .forEach((destination, rows) -> lane(destination, now)
+                            .shrink(refused.fitting() > 0 ? refused.fitting() : rows.size() / 2, now));
             return;
         }
         Row row = refused.suspects().getFirst();
         String reason = reasonOf(refused);
-        if ((isTooLarge(refused) || refused.cause() == Handover.Cause.ROW) && markRefused(row, reason)) {
+        if ((isTooLarge(refused) || awaitsKey(refused) || refused.cause() == Handover.Cause.ROW)
+                && markRefused(refused)) {
             return;
         }
         var _ = Selection.literal(row.destination()); // a lane would break every query
@@ -170,7 +188,24 @@ final class Relay {
                 && mayNeverFit(single.suspects().getFirst());
     }
 
+    /** Whether the row may only exceed {@code key.capacity}, so that the other keys must not wait for it. A wrong guess costs each key an attempt. */
+    private boolean awaitsKey(Handover.Refused single) {
+        return single.cause() == Handover.Cause.CAPACITY
+                && !isTooLarge(single)
+                && hasLimitedKey(single.suspects().getFirst());
+    }
+
+    private boolean hasLimitedKey(Row row) {
+        return LocalNode.receiversOf(grid, row.destination())
+                        .anyMatch(queue -> queue.deliveries().options().containsKey("key.capacity"))
+                && RowContent.decode(row.destination(), row.content()) instanceof AtomicPart.OfferWithOptions offer
+                && offer.options().orderingKey().isPresent();
+    }
+
     private String reasonOf(Handover.Refused single) {
+        if (awaitsKey(single)) {
+            return "its ordering key has reached key.capacity, or its queue is full";
+        }
         return isTooLarge(single)
                 ? "its " + single.suspects().getFirst().content().length + " bytes do not fit into capacity.bytes"
                 : single.reason();
@@ -189,12 +224,21 @@ final class Relay {
     }
 
     /** Returns false if the row is locked. */
-    private boolean markRefused(Row row, String reason) throws SQLException {
-        long pause = Math.min(MIN_RETRY_MILLIS << Math.min(row.attempts(), 10), MAX_RETRY_MILLIS);
+    private boolean markRefused(Handover.Refused single) throws SQLException {
+        Row row = single.suspects().getFirst();
+        String reason = reasonOf(single);
+        boolean awaitsKey = awaitsKey(single);
+        long pause = awaitsKey
+                ? MIN_KEY_RETRY_MILLIS << Math.min(row.attempts(), KEY_RETRY_DOUBLINGS)
+                : Math.min(MIN_RETRY_MILLIS << Math.min(row.attempts(), 10), MAX_RETRY_MILLIS);
         if (!table.markRefused(row, reason, System.currentTimeMillis() + pause)) {
             return false;
         }
-        if (row.attempts() == 0 && System.nanoTime() - nextWarningNanos >= 0) {
+        long due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause + 1);
+        if (awaitsKey && (keyRetryNanos == null || due - keyRetryNanos < 0)) {
+            keyRetryNanos = due;
+        }
+        if (row.attempts() == (awaitsKey ? KEY_RETRY_DOUBLINGS : 0) && System.nanoTime() - nextWarningNanos >= 0) {
             nextWarningNanos = System.nanoTime() + WARNING_INTERVAL_NANOS;
             LOG.warn(
                     "{} row={}: the outbox cannot send the row: {}. It is retried, and the rows with its ordering key wait."

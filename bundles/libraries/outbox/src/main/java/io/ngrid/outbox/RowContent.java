@@ -1,6 +1,7 @@
 package io.ngrid.outbox;
 
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -16,7 +17,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The format of the column {@code content}: a version byte, tagged options, and the element. Rows outlive an upgrade, so a tag never changes
+ * The format of the column {@code content}: a version byte, tagged options, and the element. A cancellation has a job ID as its option, and an empty
+ * element with another tag. Rows outlive an upgrade, so a tag never changes
  * its meaning. Strings are UTF-16 code units, because a deduplication key need not be well-formed.
  */
 final class RowContent {
@@ -34,15 +36,26 @@ final class RowContent {
     private static final int TIME_TO_LIVE = 6;
     private static final int ATTACHMENT = 7;
     private static final int UNMATCHED_SELECTORS = 8;
+    private static final int KEEPING = 9;
+    private static final int REPLACING = 10;
+    private static final int CANCELLATION = 11;
 
     private RowContent() {}
 
     static byte[] encode(byte[] element, OfferOptions options) {
+        return encode(options, ELEMENT, element);
+    }
+
+    static byte[] encode(JobId cancelled) {
+        return encode(OfferOptions.NONE.keeping(cancelled), CANCELLATION, new byte[0]);
+    }
+
+    private static byte[] encode(OfferOptions options, int lastTag, byte[] element) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(element.length + 128);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeByte(VERSION);
             writeOptions(out, options);
-            out.writeByte(ELEMENT);
+            out.writeByte(lastTag);
             write(out, element);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -63,6 +76,10 @@ final class RowContent {
         if (options.orderingKey().isPresent()) {
             out.writeByte(ORDERING_KEY);
             write(out, options.orderingKey().get());
+        }
+        if (options.jobId().isPresent()) { // after the ordering key, which is its other part
+            out.writeByte(options.isReplacing() ? REPLACING : KEEPING);
+            write(out, options.jobId().get().id());
         }
         for (Map.Entry<String, String> header : options.headers().entrySet()) {
             out.writeByte(HEADER);
@@ -111,7 +128,7 @@ final class RowContent {
     }
 
     /**
-     * Returns an offer that counts as applied if it is a duplicate.
+     * Returns a cancellation, or an offer that counts as applied if it is a duplicate.
      *
      * @throws IllegalArgumentException if the content is damaged, or of a later release
      */
@@ -123,14 +140,18 @@ final class RowContent {
                 throw unreadable("has format " + version);
             }
             OfferOptions options = OfferOptions.NONE.withDuplicateOmitted();
-            for (int tag = in.get(); tag != ELEMENT; tag = in.get()) {
+            int tag = in.get();
+            for (; tag != ELEMENT && tag != CANCELLATION; tag = in.get()) {
                 options = readOption(in, tag, options);
             }
             byte[] element = readBytes(in);
             if (in.hasRemaining()) {
                 throw unreadable("continues after the element");
             }
-            return new AtomicPart.OfferWithOptions(destination, element, options);
+            return tag == ELEMENT
+                    ? new AtomicPart.OfferWithOptions(destination, element, options)
+                    : new AtomicPart.Cancel(
+                            destination, options.jobId().orElseThrow(() -> unreadable("cancels no job")));
         } catch (BufferUnderflowException e) {
             throw unreadable("ends too early");
         }
@@ -140,6 +161,8 @@ final class RowContent {
         return switch (tag) {
             case DEDUPLICATION_KEY -> options.withDeduplicationKey(readString(in));
             case ORDERING_KEY -> options.withOrderingKey(readString(in));
+            case KEEPING -> options.keeping(readJob(in, options));
+            case REPLACING -> options.replacing(readJob(in, options));
             case HEADER -> options.withHeader(readString(in), readString(in));
             case DELAY -> options.withDelay(Duration.ofNanos(in.getLong()));
             case PRIORITY -> options.withPriority(in.get());
@@ -148,6 +171,10 @@ final class RowContent {
             case UNMATCHED_SELECTORS -> options.withUnmatchedSelectors(readList(in));
             default -> throw unreadable("has the unknown option " + tag);
         };
+    }
+
+    private static JobId readJob(ByteBuffer in, OfferOptions options) {
+        return new JobId(options.orderingKey().orElse(null), readString(in));
     }
 
     private static Map<String, String> readMap(ByteBuffer in) {

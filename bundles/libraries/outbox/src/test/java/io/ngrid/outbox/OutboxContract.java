@@ -15,6 +15,7 @@ import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.Grid;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OutcomeUnknownException;
@@ -41,6 +42,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
@@ -213,6 +215,78 @@ abstract class OutboxContract {
         assertThat(delivery.priority()).isEqualTo(9);
         assertThat(delivery.attachment().orElseThrow()).containsExactly(0, -1);
         assertThat(delivery.timeToLive()).isPresent();
+    }
+
+    @Test
+    void theCallsForAJobApplyInTheirOrder() throws Exception {
+        Outbox outbox = start();
+        JobId kept = JobId.of("kept");
+        JobId replaced = JobId.of("\u00e4", "replaced");
+        JobId cancelled = JobId.of("cancelled");
+
+        for (String element : numbers(40)) {
+            database.commit(connection -> {
+                outbox.offer(connection, jobs, "kept " + element, OfferOptions.NONE.keeping(kept));
+                outbox.offer(connection, jobs, "replaced " + element, OfferOptions.NONE.replacing(replaced));
+                outbox.offer(connection, jobs, "cancelled", OfferOptions.NONE.replacing(cancelled));
+                outbox.cancel(connection, jobs, cancelled);
+            });
+        }
+        database.rollBack(connection -> outbox.cancel(connection, jobs, kept));
+
+        awaitRows(0);
+        assertThat(content(jobs)).containsExactly("kept 0", "replaced 39");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancellationDoesNotOvertakeItsRefusedOffer(boolean hasKey) throws Exception {
+        Outbox outbox = start();
+        JobId job = hasKey ? JobId.of("tenant", "job") : JobId.of("job");
+        QueueSettings small = QueueSettings.of("small", "string").with(DeliverySettings.UNSET.withCapacityBytes(200L));
+        node.createQueue(small);
+        DistributedQueue<String> queue = grid.queue("small", Codecs.string());
+        database.commit(connection -> outbox.offer(connection, queue, "x".repeat(300), OfferOptions.NONE.keeping(job)));
+        database.commit(connection -> outbox.cancel(connection, queue, job));
+        database.commit(connection -> outbox.offer(connection, queue, "other"));
+        await().until(() -> queue.size() == 1);
+        awaitRows(2);
+
+        node.changeQueue(small.with(DeliverySettings.UNSET.withCapacityBytes(1_000L)));
+
+        awaitRows(0);
+        assertThat(content(queue)).containsExactly("other");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFullKeyDelaysNoOtherKeyAndKeepsItsOrder(boolean publishes) throws Exception {
+        Outbox outbox = start();
+        DistributedTopic<String> topic = grid.topic("events", Codecs.string());
+        node.createQueue(QueueSettings.of("fair", "string")
+                .with(DeliverySettings.UNSET
+                        .withTopic("events")
+                        .withOption("order", "fair")
+                        .withOption("key.capacity", "5")));
+        DistributedQueue<String> fair = grid.queue("fair", Codecs.string());
+        database.commit(connection -> {
+            for (String element :
+                    Stream.concat(numbers(30).stream(), Stream.of("quiet")).toList()) {
+                OfferOptions options = key(element.equals("quiet") ? "quiet" : "flood");
+                if (publishes) {
+                    outbox.publish(connection, topic, element, options);
+                } else {
+                    outbox.offer(connection, fair, element, options);
+                }
+            }
+        });
+
+        awaitRows(25);
+        assertThat(content(fair)).containsExactly("0", "1", "2", "3", "4", "quiet");
+
+        List<String> consumed = new ArrayList<>();
+        await().until(() -> consumed.addAll(fair.pollBatch(9)) && consumed.size() == 31);
+        assertThat(consumed).filteredOn(element -> !element.equals("quiet")).isEqualTo(numbers(30));
     }
 
     @Test

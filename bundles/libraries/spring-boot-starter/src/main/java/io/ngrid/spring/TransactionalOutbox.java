@@ -3,6 +3,7 @@ package io.ngrid.spring;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Grid;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.SharedTopic;
@@ -130,6 +131,17 @@ public class TransactionalOutbox implements SmartLifecycle, ApplicationContextAw
     /** Equals {@link #publish(SharedTopic, Object, OfferOptions)}. Programs that were compiled against 1.12 link to this signature. */
     public <E> void publish(DistributedTopic<E> topic, E element, OfferOptions options) {
         publish((SharedTopic<E>) topic, element, options);
+    }
+
+    /**
+     * Cancels a job if the current transaction commits; see {@link Outbox#cancel}.
+     *
+     * @param queue the queue
+     * @param job the ID with which the element was offered
+     * @since 1.13
+     */
+    public void cancel(DistributedQueue<?> queue, JobId job) {
+        inTransaction(connection -> outbox.cancel(connection, queue, job));
     }
 
     private void inTransaction(Insert insert) {

@@ -5,6 +5,7 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.BatchListener;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.JobId;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StaleDeliveryException;
@@ -207,6 +208,16 @@ final class TrackingDelivery<E> implements Delivery<E>, ForwardingDelivery<E> {
     @Override
     public Optional<String> orderingKey() {
         return delivery.orderingKey();
+    }
+
+    @Override
+    public Optional<JobId> jobId() {
+        return delivery.jobId();
+    }
+
+    @Override
+    public boolean isLastAttempt() {
+        return delivery.isLastAttempt();
     }
 
     @Override

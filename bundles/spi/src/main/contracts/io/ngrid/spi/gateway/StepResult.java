@@ -22,6 +22,12 @@ public sealed interface StepResult {
     record Full(String queue, String destination, int fitting, String reason) implements StepResult {}
 
     /**
+     * The step can succeed when an ordering key has more room. No wake reports that [Q63].
+     * @param reason a clause for operators and clients
+     */
+    record KeyFull(String reason) implements StepResult {}
+
+    /**
      * The step would not fit into a queue even if that were empty.
      *
      * @param queue the name of that queue or subscription

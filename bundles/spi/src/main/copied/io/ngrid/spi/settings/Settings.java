@@ -71,6 +71,10 @@ public final class Settings {
     public static final QueueOption<DeliveryRate> KEY_RATE =
             new QueueOption<>("key.rate", DeliveryRate.class, DeliveryRate.VALUE);
 
+    /** The number of elements that each ordering key of a fair queue may have [Q63]. */
+    public static final QueueOption<Long> KEY_CAPACITY =
+            new QueueOption<>("key.capacity", Long.class, Value.number(1, Long.MAX_VALUE));
+
     /** The settings of a queue. */
     public static final SettingsTable<QueueSettings> QUEUE = new SettingsTable<>(
             "queue",
@@ -266,7 +270,14 @@ public final class Settings {
                                     "With order = fair, the maximum number of deliveries per period for each ordering key, such as 10/1s; none for no limit.")
                             .requiring(ORDER, FAIR)
                             .fromLevel(15)
-                            .storedAtBit(13)));
+                            .storedAtBit(13),
+                    KEY_CAPACITY
+                            .setting()
+                            .described(
+                                    "With order = fair, the maximum number of elements of one ordering key; none for no limit.")
+                            .requiring(ORDER, FAIR)
+                            .fromLevel(16)
+                            .storedAtBit(14)));
 
     /** The settings of a topic. They are stored as those of a queue; see {@link Topics}. */
     public static final SettingsTable<TopicSettings> TOPIC = new SettingsTable<>(
@@ -357,7 +368,7 @@ public final class Settings {
 
     /** Returns the key of a limit per ordering key that would have no effect because the queue is not fair, or null. */
     public static @Nullable String keyLimitWithoutFairOrder(QueueSettings queue) {
-        return Stream.of(KEY_RATE.setting(), KEY_IN_FLIGHT_MAX.setting())
+        return Stream.of(KEY_RATE.setting(), KEY_IN_FLIGHT_MAX.setting(), KEY_CAPACITY.setting())
                 .filter(setting -> QUEUE.lacksRequired(setting, queue))
                 .map(Setting::key)
                 .findFirst()

@@ -136,6 +136,7 @@ public final class Step {
             case StepResult.Repeated _ -> new Repeated();
             case StepResult.OtherCodec _ -> new Outdated();
             case StepResult.Full full -> new Blocked(full.reason(), full);
+            case StepResult.KeyFull full -> new Blocked(full.reason(), null);
             case StepResult.NeverFits never ->
                 new Refused(new Refusal(AmqpError.RESOURCE_LIMIT_EXCEEDED, never.reason()));
         };

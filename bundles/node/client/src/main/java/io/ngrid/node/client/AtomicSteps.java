@@ -302,6 +302,10 @@ public final class AtomicSteps {
                     names.add(add.map());
                     yield OptionActions.add(add);
                 }
+                case AtomicPart.Cancel cancel -> {
+                    names.add(cancel.queue());
+                    yield OptionActions.cancel(cancel.queue(), cancel.job());
+                }
                 case AtomicPart.Holding holding -> new LockAction.Check(holding.lock(), holding.token());
                 case AtomicPart.Remove remove -> {
                     names.add(remove.map());
@@ -342,7 +346,8 @@ public final class AtomicSteps {
             return switch (step.verdict()) {
                 case DONE -> AtomicResult.DONE;
                 case CHANGED -> new AtomicResult(AtomicResult.Status.CHANGED, conditionParts.get(step.position()));
-                case FULL -> new AtomicResult(AtomicResult.Status.FULL, stepParts.get(step.position()));
+                case KEPT -> throw new IllegalStateException("a step returned " + step);
+                case FULL, KEY_FULL -> new AtomicResult(AtomicResult.Status.FULL, stepParts.get(step.position()));
                 case DUPLICATE -> new AtomicResult(AtomicResult.Status.DUPLICATE, stepParts.get(step.position()));
                 case LOCK_LOST -> new AtomicResult(AtomicResult.Status.LOCK_LOST, stepParts.get(step.position()));
                 case STALE ->

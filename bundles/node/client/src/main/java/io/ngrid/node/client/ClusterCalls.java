@@ -336,7 +336,7 @@ public final class ClusterCalls {
     }
 
     /** Throws if the creation fails for another reason than an outage. Preserves the interrupt flag. */
-    private boolean createIfAvailable() {
+    public boolean createIfAvailable() {
         if (creation.isCompleteLocally()) {
             return true;
         }

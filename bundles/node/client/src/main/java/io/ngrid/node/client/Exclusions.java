@@ -136,7 +136,13 @@ final class Exclusions {
             }
         });
         return new QueueAction.OfferWith(
-                offer.queue(), body, offer.dedupKey(), offer.delayNanos(), offer.duplicateOmitted(), unmatched);
+                offer.queue(),
+                body,
+                offer.dedupKey(),
+                offer.delayNanos(),
+                offer.duplicateOmitted(),
+                unmatched,
+                offer.replacing());
     }
 
     private Map<UUID, QueueSettings> selective(String target) {

@@ -32,7 +32,7 @@ public final class Failures {
             case OTHER_SETTINGS, DELETED -> new ConfigurationException(message);
             case TOO_MANY -> new OverloadedException("not executed: " + message);
             case STORAGE_FULL -> new StorageFullException("not executed: " + message);
-            case SUBSCRIPTION_FULL -> new SubscriptionFullException("not executed: " + message);
+            case SUBSCRIPTION_FULL, SUBSCRIPTION_KEY_FULL -> new SubscriptionFullException("not executed: " + message);
             case NOT_ALLOWED -> new IllegalArgumentException(message);
             case ARITHMETIC -> new ArithmeticException("not executed: " + message);
             case SUPERSEDED -> new OutcomeUnknownException("outcome unknown: " + message);

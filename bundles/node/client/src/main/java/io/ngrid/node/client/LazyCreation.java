@@ -216,7 +216,7 @@ final class LazyCreation {
                 return;
             }
             Action proposal = read.isUnknownName()
-                    ? requested
+                    ? SupportedSettings.of(client, requested)
                     : Opening.of(requested, read.answer() instanceof Answer.Queue queue ? queue.settings() : null);
             if (last != null && proposal.equals(last.proposal())) {
                 onResult(last.response(), null);

@@ -2,11 +2,13 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.Expiry;
+import io.ngrid.api.JobId;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
@@ -30,6 +33,7 @@ public final class OptionActions {
     private OptionActions() {}
 
     public static QueueAction.OfferWith offer(String queue, byte[] payload, OfferOptions options) {
+        checkJob(queue, options);
         Set<UUID> unmatched = options.unmatchedSelectors().isEmpty() || !Names.isTopic(queue)
                 ? Set.of()
                 : options.unmatchedSelectors().stream()
@@ -41,13 +45,26 @@ public final class OptionActions {
                 options.deduplicationKey().map(Digests::of).orElse(null),
                 DurationLimits.delay(options.delay()),
                 false,
-                unmatched);
+                unmatched,
+                options.isReplacing());
         if (offer.bytes() > Action.MAX_BYTES) {
             throw new IllegalArgumentException("an element of " + offer.bytes()
                     + " bytes with its options: one operation is limited to " + Action.MAX_BYTES
                     + " bytes (8 MiB)");
         }
         return offer;
+    }
+
+    /** Refuses a job ID for a topic, whose copies could not all be replaced or kept alike. */
+    public static void checkJob(String queue, OfferOptions options) {
+        if (Names.isTopic(queue) && options.jobId().isPresent()) {
+            throw new IllegalArgumentException("a publication to topic " + Names.unqualified(queue)
+                    + " cannot have a job ID: offer the element to a queue or subscription instead");
+        }
+    }
+
+    public static ElementAction.CancelJob cancel(String queue, JobId job) {
+        return new ElementAction.CancelJob(queue, Envelope.digest(Objects.requireNonNull(job, "job")));
     }
 
     /** Combines offers into one action, and checks its size. */
@@ -74,7 +91,8 @@ public final class OptionActions {
         OfferResult.Status status = switch (offered.verdict()) {
             case DONE -> OfferResult.Status.ADDED;
             case DUPLICATE -> OfferResult.Status.DUPLICATE;
-            case FULL -> OfferResult.Status.FULL;
+            case FULL, KEY_FULL -> OfferResult.Status.FULL;
+            case KEPT -> OfferResult.Status.KEPT;
             default -> throw new IllegalStateException("an offer returned " + offered);
         };
         return new OfferResult(status, offered.sequence());

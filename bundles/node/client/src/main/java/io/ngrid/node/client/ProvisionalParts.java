@@ -123,7 +123,7 @@ public final class ProvisionalParts {
             case AtomicPart.Expect expect ->
                 new AtomicPart.Expect(expect.map(), map.apply(expect.key()), expect.version());
             case AtomicPart.Add add -> new AtomicPart.Add(add.map(), map.apply(add.key()), add.delta(), add.expiry());
-            case AtomicPart.Ack _, AtomicPart.Holding _ -> part;
+            case AtomicPart.Ack _, AtomicPart.Holding _, AtomicPart.Cancel _ -> part;
         };
     }
 }

@@ -112,8 +112,12 @@ public final class SendTrace {
         return switch (result) {
             case Result.Failed failed -> code(failed.reason());
             case Result.Step(Result.Verdict verdict, int _) ->
-                verdict == Result.Verdict.DONE || verdict == Result.Verdict.DUPLICATE ? null : code(verdict);
+                verdict == Result.Verdict.DONE || verdict == Result.Verdict.DUPLICATE
+                        ? null
+                        : code(verdict == Result.Verdict.KEY_FULL ? Result.Verdict.FULL : verdict);
             case Result.OfferedEach each -> each.offers().isEmpty() ? code(Result.Verdict.FULL) : null;
+            case Result.Offered(Result.Verdict verdict, long _)
+            when verdict == Result.Verdict.KEY_FULL -> code(Result.Verdict.FULL);
             case Result.Flag _, Result.Offered _, Result.Polled _, Result.Received _ ->
                 result.isNoOp() ? code(Result.Verdict.FULL) : null;
             case Result.Done _,

@@ -1,15 +1,23 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.FullPolicy;
 import io.ngrid.api.Names;
+import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.FanOut;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Publications;
 import io.ngrid.node.state.RoomDemand;
+import io.ngrid.node.state.queue.KeyCapacity;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.gateway.StepResult;
+import io.ngrid.spi.settings.Settings;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +32,12 @@ final class StepResults {
         if (subscription != null) {
             ReadOnlyQueue queue = state.queue(subscription);
             String topic = queue == null ? null : queue.settings().deliveries().topic();
-            String reason = ((Result.Failed) response.result()).message();
-            return unlessTooLarge(
-                    step,
-                    state,
-                    new StepResult.Full(subscription, topic == null ? subscription : Names.ofTopic(topic), 0, reason));
+            Result.Failed failed = (Result.Failed) response.result();
+            String destination = topic == null ? subscription : Names.ofTopic(topic);
+            if (failed.reason() == Result.Reason.SUBSCRIPTION_KEY_FULL) {
+                return keyFull(step, queue, failed.message());
+            }
+            return unlessTooLarge(step, state, new StepResult.Full(subscription, destination, 0, failed.message()));
         }
         if (response.result() instanceof Result.Failed failed && failed.reason() == Result.Reason.OTHER_SETTINGS) {
             return new StepResult.OtherCodec();
@@ -47,11 +56,36 @@ final class StepResults {
                         state,
                         new StepResult.Full(queue, queue, result.position(), "queue " + queue + " is full"));
             }
+            case KEY_FULL -> {
+                String queue = ((QueueAction.Adding) step.steps().get(result.position())).queue();
+                yield keyFull(
+                        step, state.queue(queue), "a message group of queue " + queue + " has reached key.capacity");
+            }
             case STALE ->
                 throw Failures.staleDelivery(((DeliveryAction.Ack) step.steps().get(result.position())).delivery());
-            case CHANGED, DUPLICATE, LOCK_LOST ->
+            case CHANGED, DUPLICATE, LOCK_LOST, KEPT ->
                 throw new IllegalArgumentException("the step has a part that a gateway must not use: " + result);
         };
+    }
+
+    private static StepResult keyFull(CompositeAction.Atomically step, @Nullable ReadOnlyQueue queue, String reason) {
+        if (queue != null && queue.settings().fullPolicy() == FullPolicy.REJECT) {
+            Map<Long, Long> counts = new HashMap<>();
+            for (Action part : step.steps()) {
+                if (part instanceof QueueAction.OfferWith offer && FanOut.enters(offer, queue)) {
+                    long key = Envelope.of(offer.element()).orderingHash();
+                    long limit = KeyCapacity.of(queue, key);
+                    if (counts.merge(key, 1L, Long::sum) > limit) {
+                        return neverFits(
+                                queue.settings().name(),
+                                "More than " + limit + " messages of one group",
+                                Settings.KEY_CAPACITY.key(),
+                                limit);
+                    }
+                }
+            }
+        }
+        return new StepResult.KeyFull(reason);
     }
 
     private static StepResult unlessTooLarge(CompositeAction.Atomically step, GridState state, StepResult.Full full) {

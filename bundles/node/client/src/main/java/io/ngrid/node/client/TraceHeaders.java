@@ -160,14 +160,7 @@ final class TraceHeaders {
             case QueueAction.Offer offer -> new QueueAction.Offer(offer.queue(), mapBodies(offer, change));
             case QueueAction.OfferDelayed offer ->
                 new QueueAction.OfferDelayed(offer.queue(), mapBodies(offer, change), offer.delayNanos());
-            case QueueAction.OfferWith offer ->
-                new QueueAction.OfferWith(
-                        offer.queue(),
-                        change.apply(offer.queue(), offer.element()),
-                        offer.dedupKey(),
-                        offer.delayNanos(),
-                        offer.duplicateOmitted(),
-                        offer.unmatched());
+            case QueueAction.OfferWith offer -> offer.with(change.apply(offer.queue(), offer.element()));
             case QueueAction.Poll _, QueueAction.Move _, QueueAction.Clear _ -> action;
             case CompositeAction.RecordMark _, CompositeAction.CheckCodec _, CompositeAction.Fence _ -> action;
             case DeliveryAction _,

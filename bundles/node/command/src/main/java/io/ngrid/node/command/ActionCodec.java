@@ -94,7 +94,8 @@ public final class ActionCodec {
         RELEASE(96, ReplayLevels.FAIR_QUEUES, BATCHABLE),
         RAISE_NUMBERS(97, FeatureLevel.RAISED_SEQUENCES, ALONE),
         DECLARE_QUEUE_WITH_NODES(98, FeatureLevel.SAFE_DECLARATIONS, ALONE),
-        DECLARE_MAP_WITH_NODES(99, FeatureLevel.SAFE_DECLARATIONS, ALONE);
+        DECLARE_MAP_WITH_NODES(99, FeatureLevel.SAFE_DECLARATIONS, ALONE),
+        CANCEL_JOB(100, FeatureLevel.JOBS, BATCHABLE);
 
         private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
 
@@ -217,6 +218,7 @@ public final class ActionCodec {
             case RELEASE_OWNER -> new OwnerAction.Release(in.string(), in.uuid());
             case OFFER_WITH -> QueueAction.OfferWith.read(in);
             case CANCEL_ELEMENT -> new ElementAction.Cancel(in.string(), in.varint());
+            case CANCEL_JOB -> new ElementAction.CancelJob(in.string(), in.uuid());
             case RESTORE_KEYS ->
                 new RestoreAction.AddKeys(in.string(), items(in, key -> new SavedKey(key.uuid(), key.varint())));
             case ACQUIRE_LOCK -> new LockAction.Acquire(in.string(), in.uuid(), in.string(), in.varint());
@@ -333,6 +335,7 @@ public final class ActionCodec {
                     PUT,
                     REMOVE,
                     OFFER_WITH,
+                    CANCEL_JOB,
                     PUT_WITH_EXPIRY,
                     ADD,
                     CHECK_LOCK,

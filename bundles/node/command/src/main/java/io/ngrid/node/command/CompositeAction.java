@@ -51,7 +51,8 @@ public sealed interface CompositeAction extends Action {
      * Executes all steps or none [Q19]. Returns {@link Result.Step}.
      *
      * @param conditions preconditions that must all hold
-     * @param steps any of {@link DeliveryAction.Ack}, {@link LockAction.Check}, {@link QueueAction.OfferWith}, {@link MapAction.PutWithExpiry}, {@link MapAction.Add}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
+     * @param steps any of {@link DeliveryAction.Ack}, {@link LockAction.Check}, {@link QueueAction.OfferWith}, {@link ElementAction.CancelJob},
+     *     {@link MapAction.PutWithExpiry}, {@link MapAction.Add}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
      *     unconditional {@link MapAction.Put} and {@link MapAction.Remove}
      */
     record Atomically(List<Condition> conditions, List<Action> steps) implements CompositeAction {
@@ -200,6 +201,11 @@ public sealed interface CompositeAction extends Action {
         @Override
         public Opcode opcode() {
             return Opcode.OFFER_EACH;
+        }
+
+        @Override
+        public int level() {
+            return offers.stream().mapToInt(Action::level).reduce(opcode().level, Math::max);
         }
 
         @Override

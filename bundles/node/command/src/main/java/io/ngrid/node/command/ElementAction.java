@@ -5,6 +5,7 @@ import io.ngrid.spi.view.ElementStore;
 import io.ngrid.spi.view.ElementStore.Change;
 import io.ngrid.spi.view.ElementStore.Stamped;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * An operator's actions on single elements [Q23], and pausing [Q24]. A queue's name also addresses its dead letters, which keep their sequences.
@@ -161,6 +162,30 @@ public sealed interface ElementAction extends Action {
         public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(sequence);
+        }
+    }
+
+    /** Cancels a job [Q62]. Returns the position of its {@link io.ngrid.api.CancelResult} as a {@link Result.Count}. */
+    record CancelJob(String queue, UUID job) implements ElementAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.CANCEL_JOB;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.uuid(job);
         }
     }
 

@@ -1,6 +1,9 @@
 package io.ngrid.node.command;
 
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferOptions;
+import io.ngrid.spi.Digests;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.time.Duration;
 import java.util.Arrays;
@@ -9,19 +12,22 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordering key, priority, time to live, headers and attachment of an element, stored in front of its payload [Q25]. They therefore follow the body to disk, dead letters, snapshots and backups, and an element without them costs nothing.
+ * The ordering key, job ID, priority, time to live, headers and attachment of an element, stored in front of its payload [Q25]. They therefore follow the body to disk, dead letters, snapshots and backups, and an element without them costs nothing.
  *
- * <p>A wrapped body is a 16-byte magic number, a byte of flags, the key, priority and time to live that they announce, a count of headers, their names and values, the attachment if it is announced, and the payload. A payload that itself starts with the magic number is always wrapped, so that it cannot imitate headers.
+ * <p>A wrapped body is a 16-byte magic number, a byte of flags, the key, priority, time to live and job ID that they announce, a count of headers, their names and values, the attachment if it is announced, and the payload. A payload that itself starts with the magic number is always wrapped, so that it cannot imitate headers.
  *
+ * @param job the text of its job ID, whose other part is the ordering key
  * @param headers includes those that describe the attachment
  * @param ttlNanos its own time to live, or 0
  * @param payloadOffset where the payload starts in the body
  */
 public record Envelope(
         @Nullable String orderingKey,
+        @Nullable String job,
         Map<String, String> headers,
         int priority,
         long ttlNanos,
@@ -29,7 +35,7 @@ public record Envelope(
         int payloadOffset) {
     /** The envelope of a body that is not wrapped. */
     public static final Envelope NONE =
-            new Envelope(null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, null, 0);
+            new Envelope(null, null, Collections.emptyMap(), OfferOptions.DEFAULT_PRIORITY, 0, null, 0);
 
     /** Random bytes, except that the first cannot start UTF-8 text. */
     private static final byte[] MAGIC = HexFormat.of().parseHex("f84e9c1d6b27e3a5508fd2c47a39b60e");
@@ -38,6 +44,7 @@ public record Envelope(
     private static final int HAS_PRIORITY = 2;
     private static final int HAS_TTL = 4;
     private static final int HAS_ATTACHMENT = 8;
+    private static final int HAS_JOB = 16;
 
     /** The body of an element with the options that are stored in it. */
     public static byte[] wrap(byte[] payload, OfferOptions options) {
@@ -49,6 +56,7 @@ public record Envelope(
         return wrap(
                 payload,
                 options.orderingKey().orElse(null),
+                options.jobId().map(JobId::id).orElse(null),
                 headers,
                 options.priority(),
                 options.timeToLive().map(Duration::toNanos).orElse(0L),
@@ -56,12 +64,13 @@ public record Envelope(
     }
 
     public static byte[] wrap(byte[] payload, @Nullable String orderingKey, Map<String, String> headers) {
-        return wrap(payload, orderingKey, headers, OfferOptions.DEFAULT_PRIORITY, 0, null);
+        return wrap(payload, orderingKey, null, headers, OfferOptions.DEFAULT_PRIORITY, 0, null);
     }
 
     private static byte[] wrap(
             byte[] payload,
             @Nullable String orderingKey,
+            @Nullable String job,
             Map<String, String> headers,
             int priority,
             long ttlNanos,
@@ -69,7 +78,8 @@ public record Envelope(
         int flags = (orderingKey == null ? 0 : HAS_KEY)
                 | (priority == OfferOptions.DEFAULT_PRIORITY ? 0 : HAS_PRIORITY)
                 | (ttlNanos == 0 ? 0 : HAS_TTL)
-                | (attachment == null ? 0 : HAS_ATTACHMENT);
+                | (attachment == null ? 0 : HAS_ATTACHMENT)
+                | (job == null ? 0 : HAS_JOB);
         if (flags == 0 && headers.isEmpty() && !hasMagic(Slice.of(payload))) {
             return payload;
         }
@@ -83,6 +93,9 @@ public record Envelope(
             }
             if (ttlNanos != 0) {
                 out.varint(ttlNanos);
+            }
+            if (job != null) {
+                out.string(job);
             }
             out.varint(headers.size());
             headers.forEach((name, value) -> {
@@ -104,6 +117,7 @@ public record Envelope(
         return wrap(
                 new Slice(body.data(), body.from() + payloadOffset, body.to()).toArray(),
                 orderingKey,
+                job,
                 replacement,
                 priority,
                 ttlNanos,
@@ -131,11 +145,15 @@ public record Envelope(
             String orderingKey = (flags & HAS_KEY) == 0 ? null : in.string();
             int priority = (flags & HAS_PRIORITY) == 0 ? OfferOptions.DEFAULT_PRIORITY : in.u8();
             long ttlNanos = (flags & HAS_TTL) == 0 ? 0 : in.varint();
-            if (flags > (HAS_KEY | HAS_PRIORITY | HAS_TTL | HAS_ATTACHMENT)
+            String job = (flags & HAS_JOB) == 0 ? null : in.string();
+            if (flags > (HAS_KEY | HAS_PRIORITY | HAS_TTL | HAS_ATTACHMENT | HAS_JOB)
                     || priority > OfferOptions.MAX_PRIORITY
                     || ttlNanos < 0
                     || ttlNanos > RestoreAction.MAX_NANOS) {
                 return NONE;
+            }
+            if (job != null) {
+                var _ = new JobId(orderingKey, job); // validates it
             }
             long count = in.varint();
             Map<String, String> headers = count > 0 ? new LinkedHashMap<>() : NONE.headers;
@@ -145,6 +163,7 @@ public record Envelope(
             Slice attachment = (flags & HAS_ATTACHMENT) == 0 ? null : in.slice();
             return new Envelope(
                     orderingKey,
+                    job,
                     Collections.unmodifiableMap(headers),
                     priority,
                     ttlNanos,
@@ -168,15 +187,39 @@ public record Envelope(
 
     /** Whether a body may have an ordering key. Cheaper than parsing it. */
     static boolean announcesOrderingKey(Slice body) {
-        return hasMagic(body)
-                && body.length() > MAGIC.length
-                && (body.data()[body.from() + MAGIC.length] & HAS_KEY) != 0;
+        return (flags(body) & HAS_KEY) != 0;
     }
 
     /** Whether a body may have a priority or its own time to live. Cheaper than parsing it. */
     static boolean announcesPriorityOrTtl(Slice body) {
-        return level(body) >= ReplayLevels.PRIORITIES
-                && (body.data()[body.from() + MAGIC.length] & (HAS_PRIORITY | HAS_TTL)) != 0;
+        return (flags(body) & (HAS_PRIORITY | HAS_TTL)) != 0;
+    }
+
+    /** Whether a body may have a job ID. Cheaper than parsing it. */
+    public static boolean announcesJob(Slice body) {
+        return (flags(body) & HAS_JOB) != 0;
+    }
+
+    private static int flags(Slice body) {
+        return hasMagic(body) && body.length() > MAGIC.length ? body.data()[body.from() + MAGIC.length] : 0;
+    }
+
+    public Optional<JobId> jobId() {
+        return job == null ? Optional.empty() : Optional.of(new JobId(orderingKey, job));
+    }
+
+    /** The {@linkplain #digest digest} of its job ID, if it has one. */
+    public @Nullable UUID jobDigest() {
+        return job == null ? null : digest(orderingKey, job);
+    }
+
+    /** The 128 bits by which the state knows a job [Q62]. The state stores them, so they must not change. */
+    public static UUID digest(JobId job) {
+        return digest(job.orderingKey(), job.id());
+    }
+
+    private static UUID digest(@Nullable String orderingKey, String job) {
+        return Digests.of(orderingKey == null ? "0:" + job : orderingKey.length() + ":" + orderingKey + job);
     }
 
     /** A copy of the attachment, if any. */
@@ -187,15 +230,14 @@ public record Envelope(
     /** The same envelope without a reference to the body, which a long-lived delivery would otherwise retain. */
     public Envelope detached() {
         return copyOfAttachment()
-                .map(copy -> new Envelope(orderingKey, headers, priority, ttlNanos, Slice.of(copy), payloadOffset))
+                .map(copy -> new Envelope(orderingKey, job, headers, priority, ttlNanos, Slice.of(copy), payloadOffset))
                 .orElse(this);
     }
 
     /** The feature level that a body needs in addition to that of its action. Does not parse it. */
     static int level(Slice body) {
-        boolean extended =
-                hasMagic(body) && body.length() > MAGIC.length && body.data()[body.from() + MAGIC.length] > HAS_KEY;
-        return extended ? ReplayLevels.PRIORITIES : ReplayLevels.FIRST;
+        int flags = flags(body);
+        return flags >= HAS_JOB ? FeatureLevel.JOBS : flags > HAS_KEY ? ReplayLevels.PRIORITIES : ReplayLevels.FIRST;
     }
 
     /** The payload of a body; the same array if it is not wrapped. */

@@ -21,7 +21,7 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
 
     /** The kinds of items that an action adds to a queue. */
     public enum Kind {
-        /** A new element. The next five kinds count in addition to it. */
+        /** A new element. The next six kinds count in addition to it. */
         ELEMENT,
         /** The element has a delay. */
         DELAY,
@@ -29,6 +29,8 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
         ORDERING_KEY,
         /** The element may have a priority or its own time to live. */
         OPTIONS,
+        /** The element may have a job ID. */
+        JOB,
         /** The element is restored with its attempts or its time to live. */
         HISTORY,
         /** The element is restored or sent as a dead letter. */
@@ -75,20 +77,24 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, List<Use> uses, 
     static Footprint ofBodies(String queue, java.util.List<byte[]> bodies) {
         long ordered = 0;
         long withOptions = 0;
+        long jobs = 0;
         for (byte[] body : bodies) {
             ordered += Envelope.announcesOrderingKey(Slice.of(body)) ? 1 : 0;
             withOptions += Envelope.announcesPriorityOrTtl(Slice.of(body)) ? 1 : 0;
+            jobs += Envelope.announcesJob(Slice.of(body)) ? 1 : 0;
         }
         return DISK.adding(queue, Kind.ELEMENT, bodies.size())
                 .adding(queue, Kind.ORDERING_KEY, ordered)
-                .adding(queue, Kind.OPTIONS, withOptions);
+                .adding(queue, Kind.OPTIONS, withOptions)
+                .adding(queue, Kind.JOB, jobs);
     }
 
     /** Appends one element whose body may contain options. */
     static Footprint ofBody(String queue, Slice body) {
         return DISK.adding(queue, Kind.ELEMENT, 1)
                 .adding(queue, Kind.ORDERING_KEY, Envelope.announcesOrderingKey(body) ? 1 : 0)
-                .adding(queue, Kind.OPTIONS, Envelope.announcesPriorityOrTtl(body) ? 1 : 0);
+                .adding(queue, Kind.OPTIONS, Envelope.announcesPriorityOrTtl(body) ? 1 : 0)
+                .adding(queue, Kind.JOB, Envelope.announcesJob(body) ? 1 : 0);
     }
 
     Footprint adding(String queue, Kind kind, long count) {

@@ -28,7 +28,7 @@ public sealed interface Query {
                     StackTrace _,
                     Remembers _,
                     Sequences _ -> false;
-            case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _ -> true;
+            case Deliveries _, DeadLetters _, Listing _, Delayed _, Chosen _, Job _ -> true;
         };
     }
 
@@ -114,6 +114,9 @@ public sealed interface Query {
      * @param queue the source queue or the dead-letter queue
      */
     record StackTrace(String queue, long sequence) implements OnQueue {}
+
+    /** The current element with a job ID, as an {@link Answer.Listing} [Q62]. Requires feature level 16. */
+    record Job(String queue, UUID job) implements OnQueue {}
 
     /** Whether a queue or topic remembers a deduplication key, as an {@link Answer.Count} of 1 or 0. Requires feature level 16. */
     record Remembers(String queue, UUID key) implements OnQueue {}

@@ -24,6 +24,7 @@ public final class QueryCodec {
     private static final int HEAD = 18;
     private static final int REMEMBERS = 19;
     private static final int SEQUENCES = 20;
+    private static final int JOB = 21;
 
     private QueryCodec() {}
 
@@ -102,6 +103,11 @@ public final class QueryCodec {
                 out.string(remembers.queue());
                 out.uuid(remembers.key());
             }
+            case Query.Job job -> {
+                out.u8(JOB);
+                out.string(job.queue());
+                out.uuid(job.job());
+            }
             case Query.Sequences sequences -> {
                 out.u8(SEQUENCES);
                 out.string(sequences.queue());
@@ -164,6 +170,7 @@ public final class QueryCodec {
             case HEAD -> new Query.Head(in.string());
             case SEQUENCES -> new Query.Sequences(in.string(), in.varint());
             case REMEMBERS -> new Query.Remembers(in.string(), in.uuid());
+            case JOB -> new Query.Job(in.string(), in.uuid());
             case PAUSED -> new Query.Paused(in.string());
             case DRAINABLE -> new Query.Drainable(in.string());
             case DELAYED -> new Query.Delayed(in.string(), in.bool(), in.varint(), in.integer());

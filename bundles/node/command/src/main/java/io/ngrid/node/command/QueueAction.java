@@ -2,6 +2,7 @@ package io.ngrid.node.command;
 
 import io.ngrid.node.command.ActionCodec.Opcode;
 import io.ngrid.node.command.Footprint.Kind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -178,6 +179,7 @@ public sealed interface QueueAction extends Action {
      * @param delayNanos from 0 to {@link DeliveryAction#MAX_DELAY_NANOS}
      * @param duplicateOmitted whether an atomic step continues without this offer if it is a duplicate [Q43]
      * @param unmatched the digests of the selectors whose subscriptions a publication skips [Q43]
+     * @param replacing whether an element with a job ID replaces a waiting one with that ID, instead of keeping it [Q62]
      */
     record OfferWith(
             String queue,
@@ -185,17 +187,19 @@ public sealed interface QueueAction extends Action {
             @Nullable UUID dedupKey,
             long delayNanos,
             boolean duplicateOmitted,
-            Set<UUID> unmatched)
+            Set<UUID> unmatched,
+            boolean replacing)
             implements Adding {
-        // Below feature level 10, the flags are a boolean, so older releases reject the other two as malformed.
+        // Below feature level 10, the flags are a boolean, so older releases reject the others as malformed.
         private static final int HAS_KEY = 1;
         private static final int DUPLICATE_OMITTED = 2;
         private static final int HAS_UNMATCHED = 4;
+        private static final int REPLACING = 8;
 
         private static final long DIGEST_BYTES = 16;
 
         public OfferWith(String queue, Slice element, @Nullable UUID dedupKey, long delayNanos) {
-            this(queue, element, dedupKey, delayNanos, false, Collections.emptySet());
+            this(queue, element, dedupKey, delayNanos, false, Collections.emptySet(), false);
         }
 
         public OfferWith(String queue, byte[] body, @Nullable UUID dedupKey, long delayNanos) {
@@ -206,7 +210,7 @@ public sealed interface QueueAction extends Action {
             String queue = in.string();
             Slice element = in.slice();
             int flags = in.u8();
-            if (flags > (HAS_KEY | DUPLICATE_OMITTED | HAS_UNMATCHED)) {
+            if (flags > (HAS_KEY | DUPLICATE_OMITTED | HAS_UNMATCHED | REPLACING)) {
                 throw new IllegalArgumentException("an offer with the flags " + flags);
             }
             UUID key = (flags & HAS_KEY) == 0 ? null : in.uuid();
@@ -218,11 +222,22 @@ public sealed interface QueueAction extends Action {
                     throw new IllegalArgumentException("an offer announces selectors, but has none");
                 }
             }
-            return new OfferWith(queue, element, key, delayNanos, (flags & DUPLICATE_OMITTED) != 0, unmatched);
+            return new OfferWith(
+                    queue,
+                    element,
+                    key,
+                    delayNanos,
+                    (flags & DUPLICATE_OMITTED) != 0,
+                    unmatched,
+                    (flags & REPLACING) != 0);
         }
 
         public OfferWith withDuplicateOmitted() {
-            return new OfferWith(queue, element, dedupKey, delayNanos, true, unmatched);
+            return new OfferWith(queue, element, dedupKey, delayNanos, true, unmatched, replacing);
+        }
+
+        public OfferWith with(Slice changed) {
+            return new OfferWith(queue, changed, dedupKey, delayNanos, duplicateOmitted, unmatched, replacing);
         }
 
         public byte[] body() {
@@ -241,9 +256,8 @@ public sealed interface QueueAction extends Action {
 
         @Override
         public int level() {
-            return duplicateOmitted || !unmatched.isEmpty()
-                    ? ReplayLevels.TOPICS
-                    : Math.max(opcode().level, Envelope.level(element));
+            int own = duplicateOmitted || !unmatched.isEmpty() ? ReplayLevels.TOPICS : opcode().level;
+            return replacing ? FeatureLevel.JOBS : Math.max(own, Envelope.level(element));
         }
 
         @Override
@@ -267,7 +281,8 @@ public sealed interface QueueAction extends Action {
             out.slice(element);
             out.u8((dedupKey == null ? 0 : HAS_KEY)
                     | (duplicateOmitted ? DUPLICATE_OMITTED : 0)
-                    | (unmatched.isEmpty() ? 0 : HAS_UNMATCHED));
+                    | (unmatched.isEmpty() ? 0 : HAS_UNMATCHED)
+                    | (replacing ? REPLACING : 0));
             if (dedupKey != null) {
                 out.uuid(dedupKey);
             }

@@ -3,6 +3,7 @@ package io.ngrid.node.command;
 import io.ngrid.api.OfferOptions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The result of an executed operation. The session stores it until its floor passes the operation [S1]. */
@@ -112,10 +113,18 @@ public sealed interface Result {
          * @param due from feature level 15, the log time from which the TTL of a delayed publication counts; otherwise 0
          * @param attempts for a dead letter, those in its original queue
          * @param size 0 unless it counts against a capacity in bytes
+         * @param job the digest of its job ID, if any
          */
-        public record Options(int priority, long expires, long due, boolean ttlExempt, int attempts, int size) {
+        public record Options(
+                int priority,
+                long expires,
+                long due,
+                boolean ttlExempt,
+                int attempts,
+                int size,
+                @Nullable UUID job) {
             public static final Options NONE =
-                    new Options(OfferOptions.DEFAULT_PRIORITY, Long.MAX_VALUE, 0, false, 0, 0);
+                    new Options(OfferOptions.DEFAULT_PRIORITY, Long.MAX_VALUE, 0, false, 0, 0, null);
         }
 
         /** Replaces the sequence of an element that has returned to its queue, so that the others keep their positions [D7]. */
@@ -153,8 +162,8 @@ public sealed interface Result {
     /**
      * The result of {@link QueueAction.OfferWith}.
      *
-     * @param verdict {@link Verdict#DONE}, {@link Verdict#DUPLICATE} or {@link Verdict#FULL}
-     * @param sequence the sequence of the element, or of the one that it duplicates; otherwise 0
+     * @param verdict any but {@link Verdict#CHANGED}, {@link Verdict#STALE} and {@link Verdict#LOCK_LOST}
+     * @param sequence the sequence of the element, or of the one that it duplicates or keeps; otherwise 0
      */
     record Offered(Verdict verdict, long sequence) implements Result {}
 
@@ -202,7 +211,11 @@ public sealed interface Result {
         /** An offer has a remembered deduplication key. */
         DUPLICATE(5),
         /** A lock is not held with the given token. */
-        LOCK_LOST(6);
+        LOCK_LOST(6),
+        /** An element with the offer's job ID is waiting [Q62]. It fails no step. */
+        KEPT(7),
+        /** An ordering key has no room [Q63]. The call must not wait for a wake, because those report room in the queue. */
+        KEY_FULL(8);
 
         private final int code;
 
@@ -268,7 +281,9 @@ public sealed interface Result {
         /** A durable subscription has no room for a publication [Q36]. */
         SUBSCRIPTION_FULL(11),
         /** A counter would overflow, or its value is not a number [Q51]. */
-        ARITHMETIC(12);
+        ARITHMETIC(12),
+        /** An ordering key of a durable subscription has no room for a publication [Q63]. */
+        SUBSCRIPTION_KEY_FULL(13);
 
         private final int code;
 

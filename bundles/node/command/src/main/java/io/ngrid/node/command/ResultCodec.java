@@ -27,6 +27,9 @@ public final class ResultCodec {
     private static final int TTL_EXEMPT = 1;
     private static final int TTL_FROM_DUE_TIME = 2;
 
+    /** A flag beside those. */
+    private static final int HAS_JOB = 4;
+
     private ResultCodec() {}
 
     private static void writePolled(ByteWriter out, Result.Polled polled) {
@@ -42,12 +45,16 @@ public final class ResultCodec {
         for (Result.Polled.Options options : polled.options()) {
             out.u8(options.priority());
             out.varint(options.expires() == Long.MAX_VALUE ? 0 : options.expires());
-            out.u8(options.due() != 0 ? TTL_FROM_DUE_TIME : options.ttlExempt() ? TTL_EXEMPT : 0);
+            int ttl = options.due() != 0 ? TTL_FROM_DUE_TIME : options.ttlExempt() ? TTL_EXEMPT : 0;
+            out.u8(ttl | (options.job() == null ? 0 : HAS_JOB));
             if (options.due() != 0) {
                 out.varint(options.due());
             }
             out.varint(options.attempts());
             out.varint(options.size());
+            if (options.job() != null) {
+                out.uuid(options.job());
+            }
         }
     }
 
@@ -62,7 +69,8 @@ public final class ResultCodec {
     private static Result.Polled.Options options(ByteReader in) {
         int priority = in.u8();
         long expires = in.varint();
-        int ttl = in.u8();
+        int flags = in.u8();
+        int ttl = flags & ~HAS_JOB;
         if (ttl > TTL_FROM_DUE_TIME) {
             throw new IllegalArgumentException("unknown kind of TTL " + ttl);
         }
@@ -72,7 +80,8 @@ public final class ResultCodec {
                 ttl == TTL_FROM_DUE_TIME ? in.varint() : 0,
                 ttl == TTL_EXEMPT,
                 in.integer(),
-                in.integer());
+                in.integer(),
+                (flags & HAS_JOB) == 0 ? null : in.uuid());
     }
 
     public static void write(ByteWriter out, Result result) {

@@ -91,7 +91,8 @@ public record SavedElement(
         if (!stackTrace().isEmpty()) {
             return ReplayLevels.STACK_TRACES;
         }
-        return lastError.isEmpty() ? Envelope.level(Slice.of(body)) : ReplayLevels.DIAGNOSIS;
+        return Math.max(
+                Envelope.level(Slice.of(body)), lastError.isEmpty() ? ReplayLevels.FIRST : ReplayLevels.DIAGNOSIS);
     }
 
     /** An element as a plain offer would add it. */

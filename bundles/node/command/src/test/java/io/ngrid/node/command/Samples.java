@@ -143,7 +143,10 @@ public final class Samples {
         return switch (random.nextInt(4)) {
             case 0 -> offerWith();
             case 1 -> putWithExpiry();
-            case 2 -> new ElementAction.Cancel(text(), number());
+            case 2 ->
+                random.nextBoolean()
+                        ? new ElementAction.Cancel(text(), number())
+                        : new ElementAction.CancelJob(text(), uuid());
             default ->
                 new RestoreAction.AddKeys(
                         text(),
@@ -161,7 +164,8 @@ public final class Samples {
                 random.nextBoolean() ? uuid() : null,
                 number(),
                 random.nextBoolean(),
-                unmatched.isEmpty() ? Set.of() : new LinkedHashSet<>(unmatched));
+                unmatched.isEmpty() ? Set.of() : new LinkedHashSet<>(unmatched),
+                random.nextBoolean());
     }
 
     private Action putWithExpiry() {
@@ -253,7 +257,8 @@ public final class Samples {
     }
 
     public Query query() {
-        return switch (random.nextInt(20)) {
+        return switch (random.nextInt(21)) {
+            case 20 -> new Query.Job(text(), uuid());
             case 19 -> new Query.Sequences(text(), number());
             case 18 -> new Query.Remembers(text(), new UUID(number(), number()));
             case 17 -> new Query.Head(text());

@@ -82,6 +82,7 @@ final class ClusterLoader implements ContentSink {
     private final List<SavedProducer> producers = new ArrayList<>();
     private final Set<ByteBuffer> keys = new HashSet<>();
     private long repeatedKeys;
+    private long takenJobs;
     private long bytes;
     private long storedBytes;
 
@@ -314,6 +315,11 @@ final class ClusterLoader implements ContentSink {
         if (repeatedKeys > 0) {
             notes.add(section + ": " + repeatedKeys + " of these entries replaced an earlier one with the same key");
         }
+        if (takenJobs > 0) {
+            notes.add(section + ": " + takenJobs
+                    + " of its elements became dead letters, because other elements had their job IDs");
+        }
+        takenJobs = 0;
         keys.clear();
         repeatedKeys = 0;
         if (!sections.add(next) && allowed != Existing.ANYTHING) {
@@ -370,7 +376,11 @@ final class ClusterLoader implements ContentSink {
             if (dead > 0 && deadLetters != null && allowed == Existing.NOTHING) {
                 requireEmpty(deadLetters);
             }
-            execute(new RestoreAction.AddElements(name, List.copyOf(elements)));
+            if (execute(new RestoreAction.AddElements(name, List.copyOf(elements)))
+                    instanceof Result.Count(long taken)) {
+                dead += taken;
+                takenJobs += taken;
+            }
             count(section, elements.size() - dead);
             count("queue " + deadLetters, dead);
             noteDroppedDeadLetters(dead);
@@ -405,11 +415,13 @@ final class ClusterLoader implements ContentSink {
         }
     }
 
-    private void execute(Action action) {
+    private Result execute(Action action) {
         if (Thread.currentThread().isInterrupted()) {
             throw new IllegalStateException("interrupted");
         }
-        check(target.execute(action));
+        Result result = target.execute(action);
+        check(result);
+        return result;
     }
 
     private void check(Result result) {

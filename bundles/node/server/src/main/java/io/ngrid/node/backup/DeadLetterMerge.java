@@ -1,6 +1,7 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.QueueElement;
 import io.ngrid.node.command.ByteWriter;
 import io.ngrid.node.command.Envelope;
@@ -105,7 +106,8 @@ final class DeadLetterMerge {
         SavedElement.DeadLetter letter = element.deadLetter();
         if (letter != null || (sameNumbers && isDeadOrRetried(sequence))) {
             Envelope envelope = Envelope.of(element.body());
-            UUID content = content(Envelope.payload(element.body()), envelope.headers(), envelope.orderingKey());
+            UUID content = content(
+                    Envelope.payload(element.body()), envelope.headers(), envelope.orderingKey(), envelope.job());
             candidates.put(
                     sequence,
                     new Digest(content, letter == null ? null : failure(content, letter.reason(), letter.attempts())));
@@ -167,13 +169,19 @@ final class DeadLetterMerge {
     }
 
     private static UUID content(QueueElement<byte[]> element) {
-        return content(element.bytes(), element.headers(), element.orderingKey().orElse(null));
+        return content(
+                element.bytes(),
+                element.headers(),
+                element.orderingKey().orElse(null),
+                element.jobId().map(JobId::id).orElse(null));
     }
 
-    private static UUID content(byte[] payload, Map<String, String> headers, @Nullable String orderingKey) {
+    private static UUID content(
+            byte[] payload, Map<String, String> headers, @Nullable String orderingKey, @Nullable String job) {
         MessageDigest digest = Digests.sha256();
         digest.update(ByteWriter.encode(out -> {
             out.optionalString(orderingKey);
+            out.optionalString(job);
             out.varint(headers.size());
             new TreeMap<>(headers).forEach((key, value) -> out.strings(List.of(key, value)));
         }));

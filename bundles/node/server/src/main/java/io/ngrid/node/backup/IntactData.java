@@ -11,11 +11,13 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.map.MapState;
 import io.ngrid.node.state.queue.Deduplication;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import io.ngrid.spi.gateway.Provenance;
 import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.storage.SavedState.Damage;
 import io.ngrid.spi.view.Selection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,8 +97,19 @@ public final class IntactData {
         return new IntactData(grid, selection, queues.with(queues.state().withTokenFloor(floor)), losses);
     }
 
-    /** Streams the data to a sink, with the names that the selection gives it. */
+    /** Streams the data to a sink, with the names that the selection gives it. Leases are saved as ready, so superseded ones are omitted [Q62]. */
     void streamTo(ContentSink to) {
+        Map<Long, Set<Long>> superseded = new HashMap<>();
+        for (ReadOnlyQueue queue : selected().queues()) {
+            Set<Long> leases = Jobs.supersededLeases(queue);
+            if (!leases.isEmpty()) {
+                superseded.put(queue.created(), leases);
+            }
+        }
+        without(superseded).streamAllTo(to);
+    }
+
+    private void streamAllTo(ContentSink to) {
         GridState state = queues.state();
         SavedSelection selected = selected();
         List<ReadOnlyQueue> selectedQueues = selected.queues();

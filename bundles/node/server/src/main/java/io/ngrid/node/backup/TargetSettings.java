@@ -79,6 +79,7 @@ final class TargetSettings {
         DeliveryOrder order = Settings.order(current.deliveries());
         if (order != null && order != DeliveryOrder.FAIR) { // it keeps that order, which has no limits per key
             adopted = Settings.KEY_RATE.with(Settings.KEY_IN_FLIGHT_MAX.with(adopted, null), null);
+            adopted = Settings.KEY_CAPACITY.with(adopted, null);
         }
         QueueSettings result = target.totalSize() > 0 ? current : Settings.QUEUE.orElse(current, saved.with(adopted));
         compare(subject, QUEUE_ORDER, result, saved);

@@ -91,10 +91,11 @@ public final class Definition {
         if (!(part instanceof AtomicPart.OfferWithOptions offer)
                 || !offer.options().delay().isZero()
                 || offer.options().deduplicationKey().isPresent()
+                || offer.options().jobId().isPresent()
                 || offer.options().attachment().isPresent()) {
             throw new IllegalArgumentException(
                     "schedule " + schedule.name()
-                            + " needs a result of offering or publishing, without a delay, a deduplication key or an attachment");
+                            + " needs a result of offering or publishing, without a delay, a deduplication key, a job ID or an attachment");
         }
         // The order of the headers may differ between nodes, and must not affect the digest.
         OfferOptions sorted = options(Envelope.of(Envelope.wrap(offer.element(), offer.options())));

@@ -9,6 +9,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.DistributedTopic;
 import io.ngrid.api.Durability;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
@@ -117,6 +118,22 @@ class UndoPurgeTest {
         restore("orders", true);
 
         assertThat(orders).containsExactly("retried", "waits");
+    }
+
+    @Test
+    void jobIdsReturnButSupersededLeasesDoNot() throws InterruptedException {
+        JobId job = JobId.of("tenant", "job");
+        orders.offer("superseded", OfferOptions.NONE.keeping(job));
+        orders.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow();
+        orders.offer("current", OfferOptions.NONE.keeping(job));
+        backUp();
+        orders.clear();
+
+        assertThat(restore("orders", false)).isEqualTo("loaded: queue orders = 1");
+        assertThat(orders.admin().get(job).orElseThrow().element()).isEqualTo("current");
+
+        assertThat(restore("orders", true)).contains("queue orders.dlq = 1", "1 of its elements became dead letters");
+        assertThat(orders).containsExactly("current");
     }
 
     @Test

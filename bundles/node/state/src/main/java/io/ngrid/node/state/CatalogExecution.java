@@ -213,7 +213,9 @@ final class CatalogExecution {
                 : Execution.rejected(
                         Reason.OTHER_SETTINGS,
                         "queue " + settings.name() + " cannot have " + limit + " without order = fair. Set that order,"
-                                + " or set key.rate = none and key.in.flight.max = 1");
+                                + (limit.equals(Settings.KEY_CAPACITY.key())
+                                        ? " or set key.capacity = none"
+                                        : " or set key.rate = none and key.in.flight.max = 1"));
     }
 
     /** Returns why a topic or subscription cannot have the given settings, or null. */

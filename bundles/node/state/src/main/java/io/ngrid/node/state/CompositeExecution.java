@@ -1,9 +1,11 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.JobId;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.ByteKey;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.QueueAction;
@@ -18,8 +20,10 @@ import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.ReplayLevels;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -141,22 +145,36 @@ final class CompositeExecution {
         List<Result.Offered> results = new ArrayList<>();
         for (QueueAction.OfferWith offer : action.offers()) {
             Result result = execution.run(offer);
-            if (!(result instanceof Result.Offered offered) || offered.verdict() == Verdict.FULL) {
+            if (!(result instanceof Result.Offered offered)
+                    || offered.verdict() == Verdict.FULL
+                    || offered.verdict() == Verdict.KEY_FULL) {
                 execution.rollBack(before);
                 return result instanceof Result.Failed ? result : new Result.OfferedEach(List.of());
             }
             results.add(offered);
         }
-        for (int i = 0; i < results.size(); i++) { // drop-oldest may have dropped an earlier one for a later one
-            QueueState queue = Objects.requireNonNull(
-                    execution.queue(action.offers().get(i).queue()));
+        Set<List<Object>> addedLater = new HashSet<>();
+        for (int i = results.size() - 1; i >= 0; i--) { // drop-oldest may have dropped an earlier one for a later one
+            QueueAction.OfferWith offer = action.offers().get(i);
+            QueueState queue = Objects.requireNonNull(execution.queue(offer.queue()));
             Result.Offered offered = results.get(i);
-            if (offered.verdict() == Verdict.DONE && !queue.isTopic() && !queue.contains(offered.sequence())) {
+            if (offered.verdict() == Verdict.DONE
+                    && !queue.isTopic()
+                    && !isReplaced(offer, addedLater)
+                    && !queue.contains(offered.sequence())) {
                 execution.rollBack(before);
                 return new Result.OfferedEach(List.of());
             }
         }
         return new Result.OfferedEach(results);
+    }
+
+    /** Whether a later offer of a batch has added an element with the job ID of this one. Records that ID. */
+    private boolean isReplaced(QueueAction.OfferWith offer, Set<List<Object>> addedLater) {
+        JobId job = Envelope.announcesJob(offer.element())
+                ? execution.envelope(offer.element()).jobId().orElse(null)
+                : null;
+        return job != null && !addedLater.add(List.of(offer.queue(), job));
     }
 
     /** Executes the selected steps in order, up to the first that fails. */
@@ -175,7 +193,9 @@ final class CompositeExecution {
             return Execution.invalid("a conditional action inside an atomic step");
         }
         Result result = execution.run(step);
-        if (result instanceof Result.Offered offered && offered.verdict() != Verdict.DONE) {
+        if (result instanceof Result.Offered offered
+                && offered.verdict() != Verdict.DONE
+                && offered.verdict() != Verdict.KEPT) {
             boolean omitted = offered.verdict() == Verdict.DUPLICATE
                     && step instanceof QueueAction.OfferWith offer
                     && offer.duplicateOmitted();

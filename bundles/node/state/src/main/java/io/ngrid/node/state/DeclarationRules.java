@@ -170,7 +170,7 @@ final class DeclarationRules<S> {
     private boolean dropsData(Setting<S, ?> setting) {
         return switch (setting.key()) {
             case "ttl", "element.ttl", "dead.letters.max" -> setting.get(stored) != null;
-            case "capacity", "capacity.bytes", "full.policy" ->
+            case "capacity", "capacity.bytes", "key.capacity", "full.policy" ->
                 stored instanceof QueueSettings queue && queue.fullPolicy() == FullPolicy.DROP_OLDEST;
             default -> false;
         };

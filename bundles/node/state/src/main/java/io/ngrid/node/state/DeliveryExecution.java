@@ -11,6 +11,7 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyConversion;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.KeyOrder;
@@ -49,7 +50,7 @@ final class DeliveryExecution {
         DEAD(3),
         /** The whole queue. */
         DELETED(4),
-        /** A dead letter beyond the limit. */
+        /** A dead letter beyond the limit, or a superseded lease. */
         DROPPED(5),
         /** The progress of a conversion [Q60], or grants of keys that have ended [Q59]. */
         KEYS(6);
@@ -200,7 +201,9 @@ final class DeliveryExecution {
 
     /** Like an acknowledgement, this affects no other lease of its key. A dead letter or redriven element never expires. */
     private void expireHeld(QueueState queue, long sequence, DeliveryRecord record) {
-        if (record.ttlExempt() || queue.origin() != null) {
+        if (record.isSuperseded()) {
+            drop(queue, sequence);
+        } else if (record.ttlExempt() || queue.origin() != null) {
             endAttempt(queue, sequence, record, false, 0, FailureText.NONE);
         } else if (record.attempts() > 1) {
             deadLetterAfterFailure(
@@ -267,9 +270,17 @@ final class DeliveryExecution {
 
     Transition endAttempt(
             QueueState leased, long sequence, DeliveryRecord record, boolean counted, long delay, FailureText failure) {
-        QueueState queue = KeyOrder.withoutFollowers(leased, sequence, record);
+        QueueState queue = KeyOrder.withoutFollowers(
+                leased, sequence, record, dropped -> execution.release(leased, dropped, dropped));
         if (!queue.held().equals(leased.held())) {
             execution.store(leased, queue);
+        }
+        if (queue.totalSize() < leased.totalSize()) { // storing has released the reasons of the dropped elements
+            queue = Objects.requireNonNull(execution.queue(queue.settings().name()));
+        }
+        if (record.isSuperseded()) { // [Q62]
+            drop(queue, sequence);
+            return Transition.DROPPED;
         }
         int attempts = counted ? record.attempts() : record.attempts() - 1;
         if (counted && queue.maxDeliveries() > 0 && attempts >= queue.maxDeliveries()) {
@@ -357,9 +368,8 @@ final class DeliveryExecution {
 
     /** Dead-letters an element that is not ready. Only its record moves; the body stays in place [Q13]. */
     private void deadLetter(QueueState queue, long sequence, DeliveryRecord record, FailureText failure) {
-        if (queue.isTemporary()) { // [Q37]
-            execution.release(queue, sequence, sequence);
-            execution.store(queue, queue.withoutHeld(sequence));
+        if (queue.isTemporary() || record.isSuperseded()) { // [Q37] [Q62]
+            drop(queue, sequence);
             return;
         }
         QueueState letters = execution.deadLetters(queue);
@@ -368,6 +378,11 @@ final class DeliveryExecution {
         execution.store(queue, queue.withoutHeld(sequence));
         execution.store(
                 letters, letters.ready(sequence, execution.storeReason(queue, letters, letter, failure.stackTrace())));
+    }
+
+    private void drop(QueueState queue, long held) {
+        execution.release(queue, held, held);
+        execution.store(queue, queue.withoutHeld(held));
     }
 
     /** The new dead letters take sequences from the source queue, so that they can be redriven into it. */
@@ -438,7 +453,7 @@ final class DeliveryExecution {
         for (int seen = 0; next != Result.Redriven.END && count < action.max() && seen < MAX_RECEIVE; seen++) {
             DeliveryRecord record = rest.record(next);
             DeliveryRecord.DeadLetter letter = record == null ? null : record.deadLetter();
-            if (letter == null || letter.time() <= action.cutoff()) {
+            if ((letter == null || letter.time() <= action.cutoff()) && !Jobs.isTaken(after, record)) {
                 int size = letter == null ? 0 : letter.size();
                 if (!after.hasRoom(1, size)) {
                     next = Result.Redriven.END;

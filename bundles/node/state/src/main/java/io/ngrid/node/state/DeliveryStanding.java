@@ -72,6 +72,13 @@ public final class DeliveryStanding {
                 : lease.deadline() - leaseNanos - ROUNDING_NANOS;
     }
 
+    /** Whether the replica shows that the job of a delivery has been replaced or cancelled [Q62]. */
+    public static boolean isSuperseded(GridState replica, DeliveryRef id) {
+        ReadOnlyQueue queue = queue(replica, id);
+        DeliveryRecord lease = queue == null ? null : lease(queue, id);
+        return lease != null && lease.isSuperseded();
+    }
+
     /** Whether the replica shows the last element of a receive from a queue as still leased to it. */
     public static boolean isLeased(GridState replica, String queue, Result.Received received) {
         ReadOnlyQueue state = replica.queue(queue);

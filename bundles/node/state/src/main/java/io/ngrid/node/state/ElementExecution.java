@@ -8,6 +8,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
@@ -37,6 +38,7 @@ final class ElementExecution {
         return switch (action) {
             case ElementAction.Delete delete -> execute(delete);
             case ElementAction.Cancel cancel -> execute(cancel);
+            case ElementAction.CancelJob cancel -> execute(cancel);
             case ElementAction.Retry retry -> execute(retry);
             case ElementAction.DeliverNow deliver -> execute(deliver);
             case ElementAction.Move move -> execute(move);
@@ -76,6 +78,19 @@ final class ElementExecution {
         return new Result.Flag(waiting);
     }
 
+    private Result execute(ElementAction.CancelJob action) {
+        QueueState queue = execution.queue(action.queue());
+        if (queue == null) {
+            return Execution.unknownQueue(action.queue());
+        }
+        return queue.origin() == null
+                ? queues.keyed().cancel(queue, action.job())
+                : Execution.rejected(
+                        Result.Reason.NOT_ALLOWED,
+                        "queue " + action.queue() + " is the dead-letter queue of " + queue.origin()
+                                + ", so it has no jobs to cancel");
+    }
+
     private Result execute(ElementAction.Retry action) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
@@ -96,6 +111,10 @@ final class ElementExecution {
         }
         DeliveryRecord.DeadLetter letter = record == null ? null : record.deadLetter();
         int size = letter == null ? 0 : letter.size();
+        String conflict = jobConflict(letters, sequence, origin);
+        if (conflict != null) {
+            return wrongState(queue, sequence, conflict);
+        }
         if (!origin.hasRoom(1, size)) {
             return wrongState(
                     queue,
@@ -155,6 +174,10 @@ final class ElementExecution {
         if (unsuitable != null) {
             return unsuitable;
         }
+        String conflict = jobConflict(holder, sequence, Objects.requireNonNull(execution.queue(action.target())));
+        if (conflict != null) {
+            return wrongState(queue, sequence, conflict);
+        }
         DeliveryRecord record = holder.record(sequence);
         boolean wasDead = holder.origin() != null || (record != null && record.ttlExempt());
         long delay = remainingDelay(holder, record);
@@ -168,7 +191,8 @@ final class ElementExecution {
         if (wasDead && queues.keyed().addExempt(destination, Slice.of(action.body()), delay)) {
             return new Result.Count(destination.tail());
         }
-        Result offered = queues.execute(new QueueAction.OfferWith(action.target(), action.body(), null, delay));
+        Result offered =
+                queues.keyed().offer(new QueueAction.OfferWith(action.target(), action.body(), null, delay), true);
         if (offered instanceof Result.Failed failed) {
             execution.rollBack(savepoint);
             return delay > 0 && failed.reason() == Result.Reason.NOT_ALLOWED
@@ -179,6 +203,20 @@ final class ElementExecution {
                     : offered;
         }
         return new Result.Count(destination.tail());
+    }
+
+    /** Says why the job ID of an element keeps it out of a queue, or returns null [Q62]. */
+    private static @Nullable String jobConflict(QueueState holder, long sequence, QueueState target) {
+        DeliveryRecord record = holder.record(sequence);
+        if (record != null && record.isSuperseded()) {
+            return "has been replaced or cancelled while it was in flight";
+        }
+        long current =
+                record == null ? 0 : Jobs.current(target, record.options().job());
+        return current == 0 || (current == sequence && target.created() == holder.created())
+                ? null
+                : "has the job ID of element " + current + " of queue "
+                        + target.settings().name() + "; cancel that job first, or delete this element";
     }
 
     /** The rest of the delay of an offer or a retry. That of a dead letter concerns only the consumers of the dead-letter queue. */
@@ -233,6 +271,9 @@ final class ElementExecution {
         Execution.Savepoint savepoint = execution.savepoint();
         long changed = 0;
         for (int position : confirmed) {
+            if (hasJobConflict(action, action.elements().get(position).sequence())) {
+                continue;
+            }
             Result result = run(single(action, position));
             if (result instanceof Result.Failed) {
                 execution.rollBack(savepoint);
@@ -241,6 +282,16 @@ final class ElementExecution {
             changed += result.isNoOp() ? 0 : 1;
         }
         return new Result.Count(changed);
+    }
+
+    /** An earlier element of the same action may have taken the ID. */
+    private boolean hasJobConflict(ElementAction.Bulk action, long sequence) {
+        QueueState queue = Objects.requireNonNull(execution.queue(action.queue()));
+        QueueState holder = action.change() == Change.DELETE ? null : holder(queue, sequence);
+        String name = action.change() == Change.MOVE
+                ? action.target()
+                : Objects.requireNonNullElse(queue.origin(), action.queue());
+        return holder != null && jobConflict(holder, sequence, Objects.requireNonNull(execution.queue(name))) != null;
     }
 
     private boolean isConfirmed(QueueState queue, Stamped element, Change change) {

@@ -8,6 +8,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueTimes;
@@ -61,6 +62,13 @@ final class ElementQueries {
             case DEAD ->
                 scan(state, letters, wanted, record -> true, letters.origin() == null ? Answer.Listing.END : from, max);
         };
+    }
+
+    static Answer job(GridState state, ReadOnlyQueue queue, Query.Job query) {
+        long sequence = Jobs.current(queue, query.job());
+        return sequence == 0
+                ? new Answer.Listing(queue.created(), List.of(), Answer.Listing.END)
+                : list(state, queue, new Query.Listing(query.queue(), null, sequence, 1));
     }
 
     static Answer.Listing delayed(GridState state, ReadOnlyQueue queue, Query.Delayed query) {

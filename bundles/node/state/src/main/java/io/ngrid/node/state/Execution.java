@@ -285,9 +285,11 @@ final class Execution {
         locks = changed;
     }
 
-    /** Below level 8 a body is opaque [U1]. */
+    /** Below level 8 a body is opaque, and so is one with a job ID below level 16 [U1]. */
     Envelope envelope(Slice body) {
-        return level < ReplayLevels.OFFER_OPTIONS ? Envelope.NONE : Envelope.of(body);
+        return level < ReplayLevels.OFFER_OPTIONS || (level < FeatureLevel.JOBS && Envelope.announcesJob(body))
+                ? Envelope.NONE
+                : Envelope.of(body);
     }
 
     /** Gives the record of a new element the options in its envelope, and a time to live unless that is 0. */
@@ -296,8 +298,9 @@ final class Execution {
         return level < ReplayLevels.PRIORITIES
                 ? keyed
                 : keyed.with(ElementOptions.of(
-                        envelope.priority(),
-                        ttlNanos == 0 ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(now + ttlNanos)));
+                                envelope.priority(),
+                                ttlNanos == 0 ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(now + ttlNanos))
+                        .withJob(envelope.jobDigest()));
     }
 
     Publications topics() {

@@ -113,4 +113,9 @@ public final class FanOut {
     private static Set<UUID> unmatched(QueueAction.Adding publication) {
         return publication instanceof QueueAction.OfferWith offer ? offer.unmatched() : Collections.emptySet();
     }
+
+    /** Whether an offer names a queue, or is a publication that reaches it. */
+    public static boolean enters(QueueAction.Adding offer, ReadOnlyQueue queue) {
+        return offer.queue().equals(queue.settings().name()) || reaches(offer, queue);
+    }
 }

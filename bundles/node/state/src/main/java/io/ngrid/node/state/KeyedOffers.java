@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import io.ngrid.api.CancelResult;
+import io.ngrid.api.FullPolicy;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
@@ -8,6 +10,9 @@ import io.ngrid.node.command.SavedKey;
 import io.ngrid.node.command.Slice;
 import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.Jobs;
+import io.ngrid.node.state.queue.KeyCapacity;
+import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.node.state.queue.QueueTimes;
@@ -16,7 +21,7 @@ import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Executes offers with deduplication keys [Q26] and ordering keys [Q27]. */
+/** Executes offers with deduplication keys [Q26], ordering keys [Q27] and job IDs [Q62]. */
 record KeyedOffers(Execution execution, QueueExecution queues, int level, long now) {
     /**
      * The maximum number of deduplication keys in all queues together. The same maximum applies separately to elements with an ordering key.
@@ -28,8 +33,14 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
     private static final int KEYS_EXPIRED = 8;
 
     private static final Result FULL = new Result.Offered(Result.Verdict.FULL, 0);
+    private static final Result KEY_FULL = new Result.Offered(Result.Verdict.KEY_FULL, 0);
 
     Result offer(QueueAction.OfferWith action) {
+        return offer(action, false);
+    }
+
+    /** @param isMove whether it ignores {@code key.capacity} */
+    Result offer(QueueAction.OfferWith action, boolean isMove) {
         QueueState queue = execution.queue(action.queue());
         if (queue == null) {
             return Execution.unknownQueue(action.queue());
@@ -43,6 +54,9 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
             return new Result.Offered(Result.Verdict.DUPLICATE, earlier);
         }
         Envelope envelope = execution.envelope(action.element());
+        if (envelope.job() != null && queue.isTopic()) {
+            return Execution.rejected(Result.Reason.NOT_ALLOWED, "a publication cannot have a job ID");
+        }
         if (envelope.ttlNanos() != 0 && envelope.ttlNanos() <= action.delayNanos()) {
             return Execution.rejected(
                     Result.Reason.NOT_ALLOWED,
@@ -60,27 +74,82 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         }
         return queue.isTopic()
                 ? execution.topics().publish(queue, action, envelope)
-                : add(queue, action, envelope, key);
+                : add(queue, action, envelope, key, isMove);
     }
 
     /** Appends the element of a valid offer to a queue, which may be a subscription of the topic that the offer names. */
-    Result add(QueueState queue, QueueAction.OfferWith action, Envelope envelope, @Nullable UUID key) {
-        QueueState withSpace = queues.withRoom(queue, 1, action.element().length());
+    Result add(QueueState queue, QueueAction.OfferWith action, Envelope envelope, @Nullable UUID key, boolean isMove) {
+        DeliveryRecord record =
+                execution.withOptions(DeliveryRecord.offered(now, action.delayNanos()), envelope, envelope.ttlNanos());
+        long displaced = Jobs.waiting(queue, record.options().job());
+        if (displaced != 0 && !action.replacing()) {
+            return new Result.Offered(Result.Verdict.KEPT, displaced);
+        }
+        long orderingKey = record.orderingKey();
+        long keyCapacity = isMove ? Long.MAX_VALUE : KeyCapacity.of(queue, orderingKey);
+        QueueState before = queue;
+        if (displaced == 0 && keyCapacity != Long.MAX_VALUE && KeyCapacity.count(queue, orderingKey) >= keyCapacity) {
+            if (queue.settings().fullPolicy() == FullPolicy.REJECT) {
+                return KEY_FULL;
+            }
+            before = KeyOrder.withIndexedKeys(queue);
+            displaced = KeyCapacity.nextDue(before, orderingKey, now);
+            if (displaced == 0) {
+                return KEY_FULL;
+            }
+        }
+        int size = action.element().length();
+        QueueState withSpace =
+                displaced == 0 ? queues.withRoom(before, 1, size) : withRoomOf(before, displaced, orderingKey, size);
         if (withSpace == null) {
             return FULL;
         }
         long sequence = withSpace.tail();
-        DeliveryRecord record =
-                execution.withOptions(DeliveryRecord.offered(now, action.delayNanos()), envelope, envelope.ttlNanos());
-        QueueState after = QueueTimes.stamped(withSpace, now);
-        after = (record.isTrivial() ? after.append(1) : KeyOrder.insert(after.skip(1), sequence, record))
-                .withSize(sequence, action.element().length());
+        QueueState after =
+                QueueTimes.stamped(Jobs.superseded(withSpace, record.options().job()), now);
+        after = (record.isTrivial() ? after.append(1) : KeyOrder.insertNew(after.skip(1), sequence, record, level))
+                .withSize(sequence, size);
         if (key != null) {
             after = Deduplication.withKey(after, key, sequence, now);
         }
         execution.put(new BodyChange.Put(queue.created(), sequence, action.element()));
-        execution.store(queue, after);
+        execution.store(queue, keyCapacity == Long.MAX_VALUE ? after : KeyOrder.withIndexedKeys(after));
         return new Result.Offered(Result.Verdict.DONE, sequence);
+    }
+
+    /** Removes an element and makes room for its successor. Returns null, with no effect, if that cannot fit. */
+    private @Nullable QueueState withRoomOf(QueueState queue, long displaced, long orderingKey, int size) {
+        // A batch edits such a queue in place, so the removal could not be undone.
+        if (queue.settings().fullPolicy() == FullPolicy.REJECT
+                && (queue.totalSize() > queue.settings().capacity()
+                        || !queue.hasRoom(0, size - queue.sizeOf(displaced)))) {
+            return null;
+        }
+        QueueState withSpace =
+                queues.withRoom(KeyDeliveries.withoutForSuccessor(queue, displaced, orderingKey), 1, size);
+        if (withSpace != null) {
+            execution.release(queue, displaced, displaced);
+        }
+        return withSpace;
+    }
+
+    /** Returns the position of a {@link CancelResult}. */
+    Result cancel(QueueState queue, UUID job) {
+        long waiting = Jobs.waiting(queue, job);
+        DeliveryRecord removed = waiting == 0 ? null : queue.record(waiting);
+        if (removed != null) {
+            execution.release(queue, waiting, waiting);
+        }
+        QueueState after = removed == null ? Jobs.superseded(queue, job) : queue.without(waiting);
+        execution.store(queue, after);
+        CancelResult result;
+        if (Jobs.hasSupersededLease(after, job)
+                || (removed != null && (removed.wasDelivered() || removed.ttlExempt()))) {
+            result = CancelResult.MAYBE_STARTED;
+        } else {
+            result = removed == null ? CancelResult.NOT_FOUND : CancelResult.CANCELLED;
+        }
+        return new Result.Count(result.ordinal());
     }
 
     /**
@@ -96,7 +165,7 @@ record KeyedOffers(Execution execution, QueueExecution queues, int level, long n
         DeliveryRecord record = execution
                 .withOptions(DeliveryRecord.offered(now, delayNanos), execution.envelope(body), 0)
                 .exemptFromTtl();
-        QueueState after = KeyOrder.insert(QueueTimes.stamped(queue, now).skip(1), queue.tail(), record);
+        QueueState after = KeyOrder.insertNew(QueueTimes.stamped(queue, now).skip(1), queue.tail(), record, level);
         execution.put(new BodyChange.Put(queue.created(), queue.tail(), body));
         execution.store(queue, execution.redrivenFirst(after, record).withSize(queue.tail(), body.length()));
         return true;

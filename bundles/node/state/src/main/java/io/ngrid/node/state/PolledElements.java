@@ -4,6 +4,7 @@ import io.ngrid.node.command.ElementAction;
 import io.ngrid.node.command.Result.Polled;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.ElementOptions;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.LastError;
 import io.ngrid.node.state.queue.QueueState;
@@ -74,7 +75,8 @@ final class PolledElements {
                 record.options().due(),
                 record.ttlExempt(),
                 letter == null ? record.attempts() : letter.attempts(),
-                letter == null ? size : letter.size());
+                letter == null ? size : letter.size(),
+                record.options().job());
     }
 
     /** Returns the result that replaces the stored one. */
@@ -140,11 +142,16 @@ final class PolledElements {
                         polled.orderingKeys().isEmpty()
                                 ? 0
                                 : polled.orderingKeys().get(position),
-                        ElementOptions.of(options.priority(), options.expires()).withDue(options.due()),
+                        ElementOptions.of(options.priority(), options.expires())
+                                .withDue(options.due())
+                                .withJob(options.job()),
                         LastError.NONE)
                 .withDamage(damaged);
         QueueState after;
-        if (queue.origin() != null) {
+        if (Jobs.isTaken(queue, record)) { // [Q62]
+            execution.release(queue, sequence, sequence);
+            after = queue.polled(-1);
+        } else if (queue.origin() != null) {
             after = KeyOrder.unpolled(queue, sequence, record.dead(reason, execution.now(), options.size()));
         } else {
             after = KeyOrder.unpolled(

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the offers to a topic to all of its matching subscriptions, or to none [Q36]. */
@@ -55,7 +55,9 @@ public final class Publications {
      * state hash, so the message cannot change, and no field can be added for the name.
      */
     public static @Nullable String fullSubscription(Result result) {
-        return result instanceof Result.Failed failed && failed.reason() == Reason.SUBSCRIPTION_FULL
+        return result instanceof Result.Failed failed
+                        && (failed.reason() == Reason.SUBSCRIPTION_FULL
+                                || failed.reason() == Reason.SUBSCRIPTION_KEY_FULL)
                 ? failed.message()
                         .substring(FULL_PREFIX.length(), failed.message().indexOf(' ', FULL_PREFIX.length()))
                 : null;
@@ -72,8 +74,8 @@ public final class Publications {
                 1,
                 shared.bytes(),
                 offer.delayNanos(),
-                subscription -> queues.keyed().add(subscription, shared, envelope, null) instanceof Result.Offered added
-                        && added.verdict() == Verdict.DONE);
+                subscription ->
+                        ((Result.Offered) queues.keyed().add(subscription, shared, envelope, null, false)).verdict());
         if (rejection != null) {
             return rejection;
         }
@@ -93,7 +95,7 @@ public final class Publications {
                 elements.count(),
                 elements.bytes(),
                 delay,
-                subscription -> append(subscription, elements, delay));
+                subscription -> append(subscription, elements, delay) ? Verdict.DONE : Verdict.FULL);
         if (rejection == null) {
             execution.store(topic, published(topic, elements.count(), matching));
         }
@@ -126,14 +128,14 @@ public final class Publications {
         return true;
     }
 
-    /** @param append adds the elements to a subscription, or returns false without an effect if they do not fit */
+    /** @param append adds the elements to a subscription, or says why they do not fit, without an effect */
     private @Nullable Result copy(
             QueueState topic,
             List<QueueState> matching,
             int count,
             long bytes,
             long delay,
-            Predicate<QueueState> append) {
+            Function<QueueState, Verdict> append) {
         long total = execution.fanOut(Math.max(bytes, (long) count * MIN_COPY_BYTES) * matching.size());
         if (total > DistributedTopic.MAX_FAN_OUT_BYTES) {
             return Execution.rejected(
@@ -150,7 +152,8 @@ public final class Publications {
                     && subscription.ttlNanos() > 0
                     && delay >= subscription.ttlNanos()
                     && !subscription.keepsExpired();
-            if (!expires && append.test(subscription)) {
+            Verdict verdict = expires ? Verdict.FULL : append.apply(subscription);
+            if (verdict == Verdict.DONE) {
                 if (fromDueTime) {
                     QueueState after = Objects.requireNonNull(
                             execution.queue(subscription.settings().name()));
@@ -160,6 +163,13 @@ public final class Publications {
             }
             if (!expires && !subscription.isTemporary()) {
                 execution.rollBack(before);
+                if (verdict == Verdict.KEY_FULL) {
+                    return Execution.rejected(
+                            Reason.SUBSCRIPTION_KEY_FULL,
+                            FULL_PREFIX + subscription.settings().name() + " of topic " + name(topic)
+                                    + " has reached key.capacity for the ordering key, so no subscription got the publication."
+                                    + " Consume the elements of that key, or raise that limit");
+                }
                 return Execution.rejected(
                         Reason.SUBSCRIPTION_FULL,
                         FULL_PREFIX + subscription.settings().name() + " of topic " + name(topic) + " is full with "

@@ -87,6 +87,7 @@ final class QueryEvaluator {
                 delayed.max() < 1
                         ? invalid("at most " + delayed.max() + " elements")
                         : ElementQueries.delayed(state, queue, delayed);
+            case Query.Job job -> ElementQueries.job(state, queue, job);
             case Query.Chosen chosen -> ElementQueries.chosen(state, queue, chosen);
             case Query.StackTrace _ -> new Answer.Value(null, 0); // PendingReasons adds it
 

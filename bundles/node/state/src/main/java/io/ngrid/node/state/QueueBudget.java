@@ -4,13 +4,16 @@ import io.ngrid.node.collect.PackedMap;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Footprint;
 import io.ngrid.node.command.Footprint.Kind;
 import io.ngrid.node.command.Footprint.Use;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.state.queue.Deduplication;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
 import java.util.ArrayList;
@@ -65,7 +68,7 @@ public record QueueBudget(long bytes, String node) {
             case DEDUP_KEY -> 48;
             case LEASE -> 160;
             case DELAY, HISTORY -> 200;
-            case ORDERING_KEY, OPTIONS -> 320;
+            case ORDERING_KEY, OPTIONS, JOB -> 320;
             case REDRIVE -> 520;
             case DEAD_LETTER, POLLED_DEAD_LETTER -> 680; // with its reason, as below level 10
         };
@@ -83,7 +86,10 @@ public record QueueBudget(long bytes, String node) {
 
     /** How many items of any kind one action of a restore may add, so that the upper bound on its growth rejects nothing that fits. */
     public int itemsPerAction() {
-        long largest = itemBytes(Kind.DEAD_LETTER) + itemBytes(Kind.ORDERING_KEY) + itemBytes(Kind.OPTIONS);
+        long largest = itemBytes(Kind.DEAD_LETTER)
+                + itemBytes(Kind.ORDERING_KEY)
+                + itemBytes(Kind.OPTIONS)
+                + itemBytes(Kind.JOB);
         return Math.clamp(bytes / 100 / largest, 1, RestoreAction.MAX_ITEMS);
     }
 
@@ -210,7 +216,7 @@ public record QueueBudget(long bytes, String node) {
                     ? message(state, queue, "redrives", "Consume its ready elements first, or purge its dead letters")
                     : null;
         }
-        boolean replaces = replaces(queue, demand, offeredBytes);
+        boolean replaces = replaces(queue, demand, offeredBytes) || onlyHasWaitingJobs(queue, demand, action);
         boolean tracksSizes = queue.settings().deliveries().capacityBytes() != null;
         long added = demand.bytes - (tracksSizes ? 0 : demand.sizeBytes);
         return !replaces && used + added > Math.max(minimum, OFFER_FACTOR * (free - growth + demand.shared() - added))
@@ -243,11 +249,28 @@ public record QueueBudget(long bytes, String node) {
                         >= demand.elements;
     }
 
-    private static boolean takesAsMuch(@Nullable DeliveryRecord old, Set<Kind> offered) {
-        if (old == null || (offered.contains(Kind.OPTIONS) && old.options().isNone())) {
+    /** Whether each element that an action offers to a queue replaces or keeps another [Q62]. */
+    private static boolean onlyHasWaitingJobs(ReadOnlyQueue queue, Demand demand, Action action) {
+        if (!demand.kinds.contains(Kind.JOB) || demand.kinds.contains(Kind.DEDUP_KEY)) {
             return false;
         }
-        return old.orderingKey() != 0 || offered.equals(EnumSet.of(Kind.ELEMENT, Kind.OPTIONS));
+        long waiting = FanOut.parts(action).stream()
+                .filter(part -> part instanceof QueueAction.OfferWith offer
+                        && offer.queue().equals(queue.settings().name())
+                        && Jobs.waiting(queue, Envelope.of(offer.element()).jobDigest()) != 0)
+                .count();
+        return waiting >= demand.elements;
+    }
+
+    private static boolean takesAsMuch(@Nullable DeliveryRecord old, Set<Kind> offered) {
+        if (old == null
+                || (offered.contains(Kind.OPTIONS) && old.options().isNone())
+                || (offered.contains(Kind.JOB) && old.options().job() == null)) {
+            return false;
+        }
+        return old.orderingKey() != 0
+                || (old.options().job() != null && !offered.contains(Kind.ORDERING_KEY))
+                || offered.equals(EnumSet.of(Kind.ELEMENT, Kind.OPTIONS));
     }
 
     private static boolean takesOnlyRecords(ReadOnlyQueue queue, Action receive, long count) {

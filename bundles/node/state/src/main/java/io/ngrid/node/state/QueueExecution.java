@@ -15,6 +15,7 @@ import io.ngrid.node.state.queue.Deadlines;
 import io.ngrid.node.state.queue.DeliveryLimits;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.QueueState;
@@ -35,6 +36,9 @@ final class QueueExecution {
 
     /** Upper bound on the elements that one {@link #shrink} drops, because it may have to visit each. */
     private static final int MAX_SHRINK = 100_000;
+
+    /** Dead letters store this reason, so all releases must use the same text. */
+    private static final String JOB_TAKEN = "it was restored while another element had its job ID";
 
     private final Execution execution;
     private final int level;
@@ -199,7 +203,8 @@ final class QueueExecution {
                                 + RejectionMessages.duration(Duration.ofNanos(delay), level) + " would expire first");
     }
 
-    /** Dead letters take a sequence of the queue too, so that a redrive returns them to their original positions [Q14]. */
+    /** Dead letters take a sequence of the queue too, so that a redrive returns them to their original positions [Q14]. The result is a count if
+     * that many elements have become dead letters, because their job IDs were taken [Q62]. */
     private Result restore(QueueState queue, List<SavedElement> elements) {
         if (queue.deadLetters() == null) {
             return rejectOffer(queue);
@@ -219,12 +224,17 @@ final class QueueExecution {
         }
         QueueState after = queue;
         QueueState letters = execution.deadLetters(queue);
+        long taken = 0;
         for (SavedElement element : elements) {
             long sequence = after.tail();
             Envelope envelope = execution.envelope(Slice.of(element.body()));
             DeliveryRecord record = execution.withOptions(
                     SavedItems.toRecord(element, now), envelope, SavedItems.ownTtl(element, envelope));
-            if (element.deadLetter() != null) {
+            if (element.deadLetter() == null && Jobs.isTaken(after, record)) {
+                record = record.dead(JOB_TAKEN, now, element.body().length);
+                taken++;
+            }
+            if (record.deadLetter() != null) {
                 after = after.skip(1);
                 letters = KeyOrder.insert(
                         letters, sequence, execution.storeReason(after, letters, record, element.stackTrace()));
@@ -235,7 +245,9 @@ final class QueueExecution {
                 }
                 after = stamped(
                         after, element, envelope.ttlNanos(), record.options().due() != 0);
-                after = record.isTrivial() ? after.append(1) : KeyOrder.insert(after.skip(1), sequence, record);
+                after = record.isTrivial()
+                        ? after.append(1)
+                        : KeyOrder.insertNew(after.skip(1), sequence, record, level);
                 after = execution.redrivenFirst(after, record).withSize(sequence, element.body().length);
             }
         }
@@ -245,7 +257,7 @@ final class QueueExecution {
                 PackedBodies.of(elements.stream().map(SavedElement::body).toList())));
         execution.store(execution.deadLetters(queue), letters);
         execution.store(queue, after);
-        return new Result.Flag(true);
+        return taken == 0 ? new Result.Flag(true) : new Result.Count(taken);
     }
 
     static Result rejectOffer(QueueState queue) {

@@ -22,7 +22,7 @@ public record RoomDemand(int count, long bytes, long largest) {
         long largest = 0;
         for (Action part : FanOut.parts(action)) {
             if (!(part instanceof QueueAction.Adding offer)
-                    || !(offer.queue().equals(queue) || (target != null && FanOut.reaches(offer, target)))) {
+                    || !(target == null ? offer.queue().equals(queue) : FanOut.enters(offer, target))) {
                 continue;
             }
             UUID key = offer instanceof QueueAction.OfferWith keyed ? keyed.dedupKey() : null;

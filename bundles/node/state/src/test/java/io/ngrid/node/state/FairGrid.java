@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
@@ -10,12 +12,17 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Slice;
+import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
+import io.ngrid.spi.Digests;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.settings.Settings;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A state with the queue {@code q}, whose elements are named after their ordering keys. */
@@ -59,9 +66,31 @@ final class FairGrid {
     }
 
     void offer(String key, OfferOptions options, long delayNanos) {
-        keys.put(queue().tail(), key);
-        byte[] body = Envelope.wrap(new byte[] {1}, key.equals(NO_KEY) ? options : options.withOrderingKey(key));
-        run(new QueueAction.OfferWith("q", body, null, delayNanos));
+        var _ = offerAs(key, key.equals(NO_KEY) ? options : options.withOrderingKey(key), delayNanos);
+    }
+
+    /** Offers an element whose name need not be its key. */
+    Result offerAs(String name, OfferOptions options, long delayNanos) {
+        keys.put(queue().tail(), name);
+        return run(offerOf(options, delayNanos));
+    }
+
+    static QueueAction.OfferWith offerOf(OfferOptions options, long delayNanos) {
+        return new QueueAction.OfferWith(
+                "q",
+                Slice.of(Envelope.wrap(new byte[] {1}, options)),
+                options.deduplicationKey().map(Digests::of).orElse(null),
+                delayNanos,
+                false,
+                Set.of(),
+                options.isReplacing());
+    }
+
+    /** Checks that a checkpoint restores the derived indexes, and that exactly the referenced bodies are stored. */
+    void checkStored() throws IOException {
+        assertThat(StateCodecTest.read(StateCodecTest.write(grid.state)).queues())
+                .isEqualTo(grid.state.queues());
+        assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
     }
 
     List<DeliveryRef> receive(int max) {

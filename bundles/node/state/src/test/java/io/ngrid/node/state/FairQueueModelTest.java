@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
@@ -13,11 +14,13 @@ import io.ngrid.node.command.Command;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
 import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.node.state.queue.DeliveryRecord;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.KeyCapacity;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.QueueTimes;
 import io.ngrid.node.state.queue.ReadOnlyQueue;
@@ -96,6 +99,9 @@ class FairQueueModelTest {
                     ? settings.withStrict(random.nextInt(4) == 0)
                     : settings.withOption("order", "fair")
                             .withOption("key.in.flight.max", Integer.toString(1 + random.nextInt(4)))
+                            .withOption(
+                                    "key.capacity",
+                                    random.nextInt(3) == 0 ? Integer.toString(1 + random.nextInt(6)) : null)
                             .withOption("key.rate", random.nextBoolean() ? null : 1 + random.nextInt(9) + "/1s");
         }
 
@@ -117,10 +123,9 @@ class FairQueueModelTest {
             if (kind < 38) {
                 OfferOptions options =
                         random.nextInt(6) == 0 ? OfferOptions.NONE.withPriority(random.nextInt(10)) : OfferOptions.NONE;
-                fair.offer(
-                        anyKey(),
-                        random.nextInt(10) == 0 ? options.withTimeToLive(Duration.ofSeconds(4)) : options,
-                        anyDelay());
+                offer(random.nextInt(10) == 0 ? options.withTimeToLive(Duration.ofSeconds(4)) : options);
+            } else if (kind < 40) {
+                fair.run(new ElementAction.CancelJob("q", Envelope.digest(anyJob(anyKey()))));
             } else if (kind < 50) {
                 leased.addAll(FairGrid.deliveries(fair.run(
                         new DeliveryAction.Receive("q", 1 + random.nextInt(4), (1 + random.nextInt(20)) * SECOND))));
@@ -136,6 +141,35 @@ class FairQueueModelTest {
             } else if (fair.run(anyOtherAction()) instanceof Result.Received received) {
                 leased.addAll(FairGrid.deliveries(received));
             }
+        }
+
+        private JobId anyJob(String key) {
+            return new JobId(key.equals(FairGrid.NO_KEY) ? null : key, "job" + random.nextInt(3));
+        }
+
+        private void offer(OfferOptions options) {
+            String key = anyKey();
+            long hash = Envelope.of(Envelope.wrap(new byte[0], key.equals(FairGrid.NO_KEY) ? null : key, Map.of()))
+                    .orderingHash();
+            long allowed = Math.max(count(hash), KeyCapacity.of(fair.queue(), hash));
+            fair.offer(
+                    key,
+                    switch (random.nextInt(4)) {
+                        case 0 -> options.replacing(anyJob(key));
+                        case 1 -> options.keeping(anyJob(key));
+                        default -> options;
+                    },
+                    anyDelay());
+            assertThat(count(hash))
+                    .isLessThanOrEqualTo(allowed)
+                    .isEqualTo(hash == 0 ? 0 : KeyCapacity.count(fair.queue(), hash));
+        }
+
+        private long count(long key) {
+            return key == 0
+                    ? 0
+                    : io.vavr.collection.Iterator.ofAll(fair.queue().recordsFrom(0))
+                            .count(element -> element.record().orderingKey() == key);
         }
 
         private void actOn(DeliveryRef delivery) {
@@ -194,8 +228,11 @@ class FairQueueModelTest {
                     .forEachRemaining((RecordedElement element) -> keys.computeIfAbsent(
                                     element.record().orderingKey(), key -> new ArrayList<>())
                             .add(element.record()));
+            assertThat(keys.values().stream().flatMap(List::stream).filter(DeliveryRecord::isSuperseded))
+                    .allMatch(record -> record.status() == Status.IN_FLIGHT);
             keys.remove(0L);
-            keys.values().forEach(records -> checkKey(queue, records));
+            keys.values().forEach(records -> records.removeIf(DeliveryRecord::isDetached));
+            keys.values().stream().filter(records -> !records.isEmpty()).forEach(records -> checkKey(queue, records));
             if (queue.isFair() && filler == 0) {
                 checkOrder(queue);
             }

@@ -124,16 +124,16 @@ class FairQueueTest {
     }
 
     @Test
-    void aRetryOrDelayHoldsUpItsKeyOnlyWithOneSlot() {
+    void aRetryHoldsUpItsKeyOnlyWithOneSlotAndADelayNever() {
         for (DeliverySettings settings : List.of(FAIR, THREE_SLOTS)) {
             FairGrid grid = new FairGrid(settings);
             grid.offer("a");
             grid.offer("b", OfferOptions.NONE, 5 * SECOND);
             grid.offer("aaaab");
             grid.run(new DeliveryAction.Nack(grid.receive(1).get(0), 5 * SECOND, true, ""));
-            assertThat(grid.consume(99)).isEqualTo(settings.equals(FAIR) ? "" : "baaaa");
+            assertThat(grid.consume(99)).isEqualTo(settings.equals(FAIR) ? "b" : "baaaa");
             grid.pass(6 * SECOND);
-            assertThat(grid.consume(99)).isEqualTo(settings.equals(FAIR) ? "ababaaa" : "ab");
+            assertThat(grid.consume(99)).isEqualTo(settings.equals(FAIR) ? "abaaaa" : "ab");
         }
     }
 

@@ -604,7 +604,7 @@ final class PreservedState {
     }
 
     private static long hash(String key) {
-        return new Envelope(key, Map.of(), 4, 0, null, 0).orderingHash();
+        return new Envelope(key, null, Map.of(), 4, 0, null, 0).orderingHash();
     }
 
     private static Row same(String covers, Function<GridState, Object> probe, Object value) {

@@ -4,6 +4,7 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
+import io.ngrid.api.JobId;
 import io.ngrid.api.Names;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.AtomicSteps;
@@ -17,6 +18,7 @@ import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.Envelope;
 import io.ngrid.node.metrics.ConsumerMeter;
 import io.ngrid.node.state.DeliveryPredictions;
+import io.ngrid.node.state.DeliveryStanding;
 import io.ngrid.node.state.ExpectedElements;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.queue.QueueProfile;
@@ -94,8 +96,8 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
 
     @Override
     public Delivery<E> withoutContent() {
-        Envelope rest =
-                new Envelope(envelope.orderingKey(), Map.of(), envelope.priority(), envelope.ttlNanos(), null, 0);
+        Envelope rest = new Envelope(
+                envelope.orderingKey(), envelope.job(), Map.of(), envelope.priority(), envelope.ttlNanos(), null, 0);
         return new ClusterDelivery<>(client, timeoutNanos, id, attemptCount, null, rest, handling, lease);
     }
 
@@ -127,6 +129,21 @@ final class ClusterDelivery<E> implements Delivery<E>, WorkerDelivery, GatewayDe
     @Override
     public Optional<String> orderingKey() {
         return Optional.ofNullable(envelope.orderingKey());
+    }
+
+    @Override
+    public Optional<JobId> jobId() {
+        return envelope.jobId();
+    }
+
+    @Override
+    public boolean isLastAttempt() {
+        return traits().isLastAttempt() && !isSuperseded();
+    }
+
+    private boolean isSuperseded() {
+        GridState replica = client.state();
+        return replica != null && DeliveryStanding.isSuperseded(replica, id);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.AtomicPart;
+import io.ngrid.api.CancelResult;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
@@ -276,7 +278,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public AtomicPart offering(E element, OfferOptions options) {
-        return new AtomicPart.OfferWithOptions(name, partPayload(element), Objects.requireNonNull(options, "options"));
+        OptionActions.checkJob(name, Objects.requireNonNull(options, "options"));
+        return new AtomicPart.OfferWithOptions(name, partPayload(element), options);
     }
 
     private byte[] partPayload(E element) {
@@ -286,6 +289,19 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public boolean cancel(long sequence) {
         return calls.write(new ElementAction.Cancel(name, sequence)).flag();
+    }
+
+    @Override
+    public CancelResult cancel(JobId job) {
+        return CancelResult.values()[
+                (int) calls.write(Result.Count.class, OptionActions.cancel(name, job))
+                        .value()];
+    }
+
+    @Override
+    public AtomicPart cancelling(JobId job) {
+        var _ = calls.createIfAvailable();
+        return new AtomicPart.Cancel(name, Objects.requireNonNull(job, "job"));
     }
 
     private QueueAction.OfferWith offerWith(E element, OfferOptions options) {
@@ -586,6 +602,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private WriteResult writeWithin(Action action, long nanos) throws InterruptedException {
         long end = System.nanoTime() + Math.max(0, nanos);
         long remaining = nanos;
+        KeyRoomWait keyRoom = null;
         while (true) {
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
             long waitNanos = Math.min(remaining, calls.timeoutNanos());
@@ -594,7 +611,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             }
             WriteResult response = calls.writeWaiting(action, waitNanos);
             remaining = end - System.nanoTime();
-            if (remaining <= 0 || !response.result().isNoOp()) {
+            if (remaining > 0 && KeyRoomWait.isNeededAfter(response.result())) {
+                keyRoom = keyRoom == null ? new KeyRoomWait(action.bytes()) : keyRoom;
+                keyRoom.pause(remaining);
+                remaining = end - System.nanoTime();
+            } else if (remaining <= 0 || !response.result().isNoOp()) {
                 return response;
             }
         }

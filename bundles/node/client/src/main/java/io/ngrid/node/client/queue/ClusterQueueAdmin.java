@@ -2,6 +2,7 @@ package io.ngrid.node.client.queue;
 
 import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.Names;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueAdmin;
@@ -12,6 +13,7 @@ import io.ngrid.node.client.Failures;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
 import io.ngrid.spi.gateway.LabelledScan;
@@ -65,6 +67,12 @@ record ClusterQueueAdmin<E>(String queue, GridClient client, ClusterCalls calls,
     @Override
     public Optional<QueueElement<E>> get(long sequence) {
         return elements(read(null, sequence, 1)).stream().findFirst();
+    }
+
+    @Override
+    public Optional<QueueElement<E>> get(JobId job) {
+        return elements(calls.read(new Query.Job(queue, Envelope.digest(Objects.requireNonNull(job, "job"))))).stream()
+                .findFirst();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.QueueElement;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Envelope;
@@ -98,6 +99,11 @@ final class ListedElement<E> implements QueueElement<E> {
     @Override
     public Optional<String> orderingKey() {
         return Optional.ofNullable(Envelope.of(body).orderingKey());
+    }
+
+    @Override
+    public Optional<JobId> jobId() {
+        return Envelope.of(body).jobId();
     }
 
     @Override

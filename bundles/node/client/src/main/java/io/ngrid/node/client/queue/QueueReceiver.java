@@ -5,6 +5,7 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DeliveryId;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.ClusterCalls;
 import io.ngrid.node.client.DurationLimits;
@@ -405,6 +406,7 @@ final class QueueReceiver<E> {
                 original != null ? original.element : elementOf(delivery),
                 new Envelope(
                         delivery.orderingKey().orElse(null),
+                        delivery.jobId().map(JobId::id).orElse(null),
                         delivery.headers(),
                         delivery.priority(),
                         delivery.timeToLive().map(Duration::toNanos).orElse(0L),

@@ -2,6 +2,7 @@ package io.ngrid.node.backup.json;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.JobId;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.NodeId;
@@ -267,6 +268,9 @@ public final class JsonLinesReader {
         OfferOptions options = line.has("orderingKey")
                 ? OfferOptions.NONE.withOrderingKey(line.text("orderingKey"))
                 : OfferOptions.NONE;
+        if (line.has("jobId")) {
+            options = options.keeping(new JobId(options.orderingKey().orElse(null), line.text("jobId")));
+        }
         if (line.has("attachment")) { // a body does not record which of its headers describe the attachment
             options =
                     options.withAttachment(Base64.getDecoder().decode(line.text("attachment")), line.texts("headers"));

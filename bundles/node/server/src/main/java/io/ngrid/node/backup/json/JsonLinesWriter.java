@@ -146,6 +146,7 @@ public final class JsonLinesWriter implements ContentSink {
         value(line, "element", elements, Envelope.payload(element.body()));
         Envelope envelope = Envelope.of(element.body());
         line.put("orderingKey", envelope.orderingKey())
+                .put("jobId", envelope.job())
                 .put("headers", envelope.headers().isEmpty() ? null : envelope.headers())
                 .put("priority", envelope.priority() == OfferOptions.DEFAULT_PRIORITY ? null : envelope.priority())
                 .put("timeToLive", envelope.ttlNanos() == 0 ? null : Duration.ofNanos(envelope.ttlNanos()))
@@ -225,7 +226,8 @@ public final class JsonLinesWriter implements ContentSink {
         return switch (verdict) {
             case DONE -> "done";
             case CHANGED -> "changed";
-            case FULL -> "full";
+            case FULL, KEY_FULL -> "full";
+            case KEPT -> throw new IllegalArgumentException("no step has the verdict " + verdict);
             case STALE -> "stale";
             case DUPLICATE -> "duplicate";
             case LOCK_LOST -> "lock-lost";

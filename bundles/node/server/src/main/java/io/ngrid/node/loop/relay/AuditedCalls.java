@@ -91,6 +91,7 @@ final class AuditedCalls {
             case ElementAction.Pause(String queue, boolean paused) ->
                 new Call(paused ? "queue-pause" : "queue-resume", queue);
             case ElementAction.Cancel _,
+                    ElementAction.CancelJob _,
                     ElementAction.Bulk _,
                     ElementAction.ReturnDamaged _,
                     ElementAction.ReturnPolled _,

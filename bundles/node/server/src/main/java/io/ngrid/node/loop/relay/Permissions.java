@@ -75,6 +75,11 @@ final class Permissions {
 
     private void check(QueueAction action) throws Denied {
         switch (action) {
+            case QueueAction.OfferWith offer
+            when offer.replacing() -> {
+                onQueue(Use.SEND, offer.queue());
+                removesJobs(offer.queue());
+            }
             case QueueAction.Adding offer -> onQueue(Use.SEND, offer.queue());
             case QueueAction.Poll poll -> takes(poll.queue(), poll.max());
             case QueueAction.Clear clear -> onQueue(Use.MANAGE, clear.queue());
@@ -85,6 +90,16 @@ final class Permissions {
     /** A request for no element only returns the stored result of its sequence, which a permitted attempt has produced. */
     private void takes(String queue, int max) throws Denied {
         if (max != 0) {
+            onQueue(Use.CONSUME, queue);
+        }
+    }
+
+    /** A user who may only send must not remove the jobs of other senders, which a consumer can do anyway. */
+    private void removesJobs(String queue) throws Denied {
+        if (allows(Use.MANAGE, queue)) {
+            onQueue(Use.MANAGE, queue);
+        } else {
+            onQueue(Use.SEND, queue);
             onQueue(Use.CONSUME, queue);
         }
     }
@@ -118,6 +133,7 @@ final class Permissions {
             // These return elements of the session's own results, which would otherwise be lost.
             case ElementAction.ReturnDamaged _, ElementAction.ReturnPolled _, ElementAction.ReturnRest _ -> {}
             case ElementAction.Cancel cancel -> onQueue(Use.MANAGE, cancel.queue());
+            case ElementAction.CancelJob cancel -> removesJobs(cancel.queue());
             case ElementAction.Delete delete -> onQueue(Use.MANAGE, delete.queue());
             case ElementAction.Retry retry -> onQueue(Use.MANAGE, retry.queue());
             case ElementAction.DeliverNow now -> onQueue(Use.MANAGE, now.queue());
@@ -226,6 +242,7 @@ final class Permissions {
                     Query.Listing _,
                     Query.Delayed _,
                     Query.Chosen _,
+                    Query.Job _,
                     Query.Sequences _,
                     Query.StackTrace _ -> onQueue(Use.CONSUME, ((Query.OnQueue) query).queue());
         }

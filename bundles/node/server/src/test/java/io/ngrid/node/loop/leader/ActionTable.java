@@ -13,9 +13,11 @@ import static io.ngrid.node.loop.leader.ActionTable.Limit.RECEIVE_SHARE;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.JobId;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.OptionActions;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
@@ -474,7 +476,16 @@ final class ActionTable {
                     "declare-map-with-nodes",
                     16,
                     new DeclarationAction.DeclareMap(
-                            EXPIRING, new Declaration("n", DIGEST, List.of("ttl"), List.of("m", "n")))));
+                            EXPIRING, new Declaration("n", DIGEST, List.of("ttl"), List.of("m", "n")))),
+            row(
+                    "offer-replacing",
+                    16,
+                    OptionActions.offer("q", BODY.get(0), OfferOptions.NONE.replacing(JobId.of("k", "j"))),
+                    DISK_SHARE,
+                    OFFER_SHARE,
+                    CAPACITY,
+                    CAPACITY_BYTES),
+            row("cancel-job", 16, OptionActions.cancel("q", JobId.of("k", "j"))));
 
     /** Names the ready element 3. */
     private static Action bulk(Change change, String target, List<byte[]> bodies) {

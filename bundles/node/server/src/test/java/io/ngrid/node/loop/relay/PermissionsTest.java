@@ -3,15 +3,19 @@ package io.ngrid.node.loop.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.JobId;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
+import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.OptionActions;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.CompositeAction;
 import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.DeliveryRef;
 import io.ngrid.node.command.ElementAction;
+import io.ngrid.node.command.Envelope;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
@@ -29,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What each call of a client needs [K5]. */
@@ -36,6 +41,7 @@ class PermissionsTest {
     private static final byte[] KEY = {1};
     private static final DeliveryRef DELIVERY = new DeliveryRef("orders", 1, 1, 1);
     private static final Action OFFER = new QueueAction.Offer("orders", List.of(KEY));
+    private static final JobId JOB = JobId.of("job");
     private static final Action PUT = put("prices");
     private static final LockAction.Acquire ACQUIRE = acquire("import");
 
@@ -64,6 +70,8 @@ class PermissionsTest {
                 needs(new QueueAction.Clear("orders"), "MANAGE orders"),
                 needs(new DeliveryAction.Redrive("orders", 1), "MANAGE orders"),
                 needs(new ElementAction.Cancel("orders", 1), "MANAGE orders"),
+                needs(OptionActions.offer("orders", KEY, OfferOptions.NONE.keeping(JOB)), "SEND orders"),
+                needs(new Query.Job("orders", Envelope.digest(JOB)), "CONSUME orders"),
                 needs(new ElementAction.Delete("orders", 1), "MANAGE orders"),
                 needs(new ElementAction.Pause("orders", true), "MANAGE orders"),
                 needs(new ElementAction.Move("orders", 1, 1, "other", KEY), "MANAGE orders", "SEND other"),
@@ -120,6 +128,22 @@ class PermissionsTest {
                     .as("without %s", missing)
                     .contains("user billing lacks the permission", "role.ROLE.");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SEND, false, false",
+        "CONSUME, false, false",
+        "MANAGE, false, true",
+        "SEND CONSUME, true, true",
+        "SEND MANAGE, true, true"
+    })
+    void removingAJobNeedsSendAndConsumeOrManage(String uses, boolean mayReplace, boolean mayCancel) {
+        Predicate<String> granted = grant -> uses.contains(grant.replace(" orders", ""));
+
+        assertThat(denial(OptionActions.offer("orders", KEY, OfferOptions.NONE.replacing(JOB)), granted) == null)
+                .isEqualTo(mayReplace);
+        assertThat(denial(OptionActions.cancel("orders", JOB), granted) == null).isEqualTo(mayCancel);
     }
 
     static Stream<Object> refusedCalls() {

@@ -50,6 +50,16 @@ final class Arrivals {
                 : new Arrivals(full.prepend(longer), NONE.last);
     }
 
+    int count(long key) {
+        int count = 0;
+        for (long[] chunk : full.prepend(last)) {
+            for (int i = 0; i < chunk.length; i += 2) {
+                count += chunk[i] == key ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
     /** The sequences of each key, oldest first. */
     Map<Long, LongStream.Builder> byKey() {
         Map<Long, LongStream.Builder> groups = new LinkedHashMap<>();

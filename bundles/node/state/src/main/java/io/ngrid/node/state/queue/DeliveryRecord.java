@@ -155,7 +155,7 @@ public record DeliveryRecord(
                 false,
                 new DeadLetter(reason, now, attempts, size),
                 orderingKey,
-                options.withoutExpiry(),
+                options.ofDeadLetter(),
                 LastError.NONE);
     }
 
@@ -245,7 +245,7 @@ public record DeliveryRecord(
 
     /** Whether it differs from a trivial record in its priority at most. Such a record is not stored, because the index implies it. */
     boolean isImplied() {
-        return isNew() && !options.hasExpiry();
+        return isNew() && !options.hasExpiry() && options.job() == null;
     }
 
     private boolean isNew() {
@@ -276,11 +276,25 @@ public record DeliveryRecord(
 
     /** Whether the element is set aside [D7]. Its lease or delay runs as usual, but it does not become ready. */
     public boolean isDamaged() {
-        return options.damaged();
+        return options.has(ElementOptions.DAMAGED);
     }
 
     public DeliveryRecord withDamage(boolean damaged) {
-        return with(options.withDamage(damaged));
+        return with(options.with(ElementOptions.DAMAGED, damaged));
+    }
+
+    /** Whether it is a lease whose job has been replaced or cancelled, and which therefore gets no further delivery [Q62]. */
+    public boolean isSuperseded() {
+        return options.has(ElementOptions.SUPERSEDED);
+    }
+
+    /** Whether it is delayed, and has not joined its ordering key yet [Q61]. */
+    public boolean isDetached() {
+        return options.has(ElementOptions.DETACHED);
+    }
+
+    DeliveryRecord detached(boolean detached) {
+        return with(options.with(ElementOptions.DETACHED, detached));
     }
 
     /** The record of a damaged element that would otherwise be ready: it is delayed without a deadline. */
@@ -327,7 +341,7 @@ public record DeliveryRecord(
     }
 
     /** Whether a consumer has held it, even if no attempt was counted. */
-    boolean wasDelivered() {
+    public boolean wasDelivered() {
         return attempts > 0 || node != null;
     }
 
@@ -336,8 +350,13 @@ public record DeliveryRecord(
         return status == Status.RETURNED || (status == Status.DELAYED && attempts > 0);
     }
 
-    /** A dead letter keeps its key for a later retry, but blocks nothing. */
+    /** Whether it takes part in the order of its key. */
     boolean isOrdered() {
+        return countsForKey() && !isDetached();
+    }
+
+    /** A dead letter keeps its key only for a later retry. */
+    boolean countsForKey() {
         return orderingKey != 0 && deadLetter == null;
     }
 

@@ -48,6 +48,10 @@ record DeliveryState(
         return scan.offerTimes();
     }
 
+    DetachedKeys detached() {
+        return records.waits().detached();
+    }
+
     Grants grants() {
         return controls.grants();
     }
@@ -126,9 +130,10 @@ record DeliveryState(
         }
         StatusTransitions.check(sequence, before, record);
         OrderingKeys keys = ordering.changed(sequence, before, record);
+        Records changed = records.changed(sequence, before, none ? null : record);
         return new DeliveryState(
                 early,
-                records.changed(sequence, before, none ? null : record),
+                changed,
                 held.moved(before, record),
                 totals,
                 scan,
@@ -136,7 +141,7 @@ record DeliveryState(
                 keys,
                 dedup,
                 controls,
-                fairness.changed(sequence, before, record, keys));
+                fairness.changed(sequence, before, record, keys, changed.waits().detached()));
     }
 
     /** Removes the record, size and due time of an element. */
@@ -181,21 +186,23 @@ record DeliveryState(
         return new DeliveryState(early, changed, held, totals, scan, sizes, ordering, dedup, controls, fairness);
     }
 
-    /** Sets the records of a state that has none, and derives the counts, expiries and ordering keys from them. */
+    /** Sets the records of a state that has none, and derives the counts, expiries, job IDs and ordering keys from them. */
     DeliveryState withLoaded(Records loaded) {
         Held counted = held;
         OptionIndex options = loaded.options();
         WaitIndex waits = loaded.waits();
+        JobIndex jobs = loaded.jobs();
         OrderingKeys keys = ordering.editing(new Object());
         for (Node<DeliveryRecord> record : loaded) {
             counted = counted.moved(null, record.value);
             options = options.withExpiryChanged(record.key, null, record.value);
-            waits = waits.withDamageChanged(record.key, null, record.value);
+            waits = waits.withFlagsChanged(record.key, null, record.value);
+            jobs = jobs.changed(record.key, null, record.value);
             keys = keys.changed(record.key, null, record.value);
         }
         return new DeliveryState(
                 early,
-                loaded.with(options).with(waits),
+                loaded.with(options).with(waits).with(jobs),
                 counted,
                 totals,
                 scan,

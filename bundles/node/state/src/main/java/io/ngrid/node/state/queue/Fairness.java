@@ -112,12 +112,16 @@ record Fairness(
     /**
      * Accounts for a change of a record.
      *
-     * @param ordering the keys after that change
+     * @param ordering the keys after that change, like {@code detached}
      */
     Fairness changed(
-            long sequence, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after, OrderingKeys ordering) {
+            long sequence,
+            @Nullable DeliveryRecord before,
+            @Nullable DeliveryRecord after,
+            OrderingKeys ordering,
+            DetachedKeys detached) {
         DeliveryRecord any = after == null ? before : after;
-        if (limits == null || any == null || !any.isOrdered()) {
+        if (limits == null || any == null || !any.countsForKey()) {
             return this;
         }
         Status from = before == null ? null : before.status();
@@ -132,7 +136,12 @@ record Fairness(
         } else if (to == null || from == Status.READY) {
             FairKey old = rotation.get(key);
             FairKey rest = old.ready() == sequence ? old.withoutReady() : old;
-            rest = to == null && !rest.equals(FairKey.NONE) && ordering.get(key) == null ? FairKey.NONE : rest;
+            rest = to == null
+                            && !rest.equals(FairKey.NONE)
+                            && ordering.get(key) == null
+                            && detached.of(key).isEmpty()
+                    ? FairKey.NONE
+                    : rest;
             result = rest.equals(old) ? this : with(rotation.with(key, old, rest, 0));
         }
         if (!isConcurrent()) {
@@ -148,6 +157,13 @@ record Fairness(
     Fairness withReady(long sequence, DeliveryRecord record) {
         long key = record.orderingKey();
         return with(rotation.withReady(key, sequence, record.options().priority(), nextGrant(key)));
+    }
+
+    /** Gives a key the turn and the hold that it has lost with its last element. */
+    Fairness withPlace(long key, FairKey lost) {
+        return rotation.get(key).equals(FairKey.NONE) && !lost.equals(FairKey.NONE)
+                ? with(rotation.with(key, FairKey.NONE, lost.withoutReady(), 0))
+                : this;
     }
 
     /** Ends the turn of a key, or of the elements without one, just before its delivery. */

@@ -91,6 +91,13 @@ public final class KeyDeliveries {
                 : queue.with(queue.fairness().held(key, Math.max(until, heldUntil(queue, key))));
     }
 
+    /** Removes an element that is not in flight. The caller must add its successor, for which the key keeps its turn and its hold. */
+    public static QueueState withoutForSuccessor(QueueState queue, long sequence, long key) {
+        FairKey place = queue.fairness().rotation().get(key);
+        QueueState rest = queue.without(sequence);
+        return rest.with(rest.fairness().withPlace(key, place));
+    }
+
     /** Ends the hold of a key. The elements of a concurrent key that have returned for no longer than the hold become due as well. */
     public static QueueState withoutHold(QueueState queue, long key, long now) {
         long end = heldUntil(queue, key);
@@ -99,9 +106,9 @@ public final class KeyDeliveries {
         }
         QueueState after = queue.with(queue.fairness().held(key, 0));
         OrderingKeys.Key elements =
-                Objects.requireNonNull(queue.deliveries().ordering().get(key));
+                queue.hasConcurrentKeys() ? queue.deliveries().ordering().get(key) : null;
         for (long sequence :
-                queue.hasConcurrentKeys() ? elements.followers().add(elements.active()) : List.<Long>of()) {
+                elements == null ? List.<Long>of() : elements.followers().add(elements.active())) {
             DeliveryRecord record = queue.record(sequence);
             if (record != null
                     && record.status() != DeliveryRecord.Status.IN_FLIGHT

@@ -1,7 +1,9 @@
 package io.ngrid.node.state.queue;
 
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.ReplayLevels;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the elements of each ordering key of a queue in order, by blocking those that have to wait and activating the next [Q27]. */
@@ -12,7 +14,7 @@ public final class KeyOrder {
     public static QueueState unpolled(QueueState queue, long sequence, DeliveryRecord record) {
         OrderingKeys.Key key = keyOf(queue, record);
         DeliveryRecord active = key == null ? null : queue.record(key.active());
-        QueueState after = insert(queue, sequence, record).polled(-1);
+        QueueState after = withIndexedKeys(insert(queue, sequence, record)).polled(-1);
         return key == null
                         || active == null
                         || queue.hasConcurrentKeys()
@@ -37,6 +39,16 @@ public final class KeyOrder {
             return Fairness.of(queue).rotation().get(blocked.orderingKey()).ready();
         }
         return Objects.requireNonNull(keys(queue).get(blocked.orderingKey())).active();
+    }
+
+    /** Like {@link #insert}, for an element that is offered, moved or restored. In a fair queue, its delay blocks nothing [Q61]. */
+    public static QueueState insertNew(QueueState queue, long sequence, DeliveryRecord record, int level) {
+        boolean detaches = level >= FeatureLevel.DETACHED_DELAYS
+                && queue.isFair()
+                && record.isOrdered()
+                && record.isScheduled()
+                && !record.wasDelivered();
+        return insert(queue, sequence, detaches ? record.detached(true) : record);
     }
 
     /** Adds an element at a sequence that the queue has already used. It is blocked if its ordering key is in use [Q27]. */
@@ -105,13 +117,20 @@ public final class KeyOrder {
     /**
      * Ends the leases that follow an in-flight element in its ordering key, without counting their attempts [Q41]. The leases of a concurrent
      * key are independent, and remain.
+     *
+     * @param dropped receives the superseded leases, which leave the queue [Q62]
      */
-    public static QueueState withoutFollowers(QueueState queue, long sequence, DeliveryRecord record) {
+    public static QueueState withoutFollowers(
+            QueueState queue, long sequence, DeliveryRecord record, LongConsumer dropped) {
         QueueState after = queue;
         for (long last = lastUnblocked(queue, record); last > sequence; last = lastUnblocked(after, record)) {
             DeliveryRecord lease = Objects.requireNonNull(after.record(last));
             if (lease.status() != DeliveryRecord.Status.IN_FLIGHT) { // the key was concurrent [Q60]
                 after = after.taken(last, lease, lease.blocked());
+                continue;
+            } else if (lease.isSuperseded()) {
+                dropped.accept(last);
+                after = after.withoutHeld(last);
                 continue;
             }
             lease = lease.lastError().forClient() ? lease.seen() : lease; // [Q45]
@@ -130,6 +149,9 @@ public final class KeyOrder {
      * concurrent key, it is blocked if it is due, and {@link #unblock} then chooses the ready element.
      */
     public static QueueState requeued(QueueState queue, long sequence, DeliveryRecord record) {
+        if (record.isDetached()) {
+            return insert(queue, sequence, record.detached(false));
+        }
         OrderingKeys.Key key = keyOf(queue, record);
         if (key != null
                 && (queue.hasConcurrentKeys()

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Finds the ordering keys with the most elements, and what holds each back [Q27], [Q59]. It visits every key, so the event loop must not use it.
@@ -38,6 +40,7 @@ public final class KeyRanking {
 
     private final ReadOnlyQueue queue;
     private final OrderingKeys ordering;
+    private final DetachedKeys detached;
     private final long now;
 
     /** @param now log time */
@@ -45,11 +48,22 @@ public final class KeyRanking {
         this.queue = queue;
         this.now = now;
         ordering = DeliveryState.of(queue).ordering();
+        detached = DeliveryState.of(queue).detached();
     }
 
     /** The number of keys that have elements. */
     public long keyCount() {
-        return (long) ordering.alone().size() + ordering.keys().size();
+        return ordering.keyCount() + onlyDetached().count();
+    }
+
+    /** The keys whose elements all wait for their delays [Q61]. */
+    private Stream<Size> onlyDetached() {
+        return Stream.concat(
+                        StreamSupport.stream(detached.alone().spliterator(), false)
+                                .map(node -> new Size(node.value, 1)),
+                        StreamSupport.stream(detached.several().spliterator(), false)
+                                .map(node -> new Size(node.value.first(), node.value.size())))
+                .filter(size -> ordering.get(record(size.member).orderingKey()) == null);
     }
 
     /** The number of ready elements that have no key. */
@@ -85,7 +99,7 @@ public final class KeyRanking {
         for (Size size : sizes) {
             long key = record(size.member).orderingKey();
             LongSummaryStatistics inFlight = Objects.requireNonNull(leases.get(key));
-            Wait wait = waitOf(key, size.elements, inFlight);
+            Wait wait = waitOf(key, size.elements - detached.of(key).size(), inFlight);
             long millis = wait.until == 0 ? -1 : Math.max(0, wait.until - now + MILLISECOND - 1) / MILLISECOND;
             backlogs.add(new Ranked(
                     key,
@@ -104,16 +118,22 @@ public final class KeyRanking {
         PriorityQueue<Size> best = new PriorityQueue<>(LARGEST_FIRST.reversed());
         for (Node<OrderingKeys.Key> node : ordering.keys()) {
             OrderingKeys.Key key = node.value;
-            long elements = (key.active() == 0 ? 0L : 1L)
-                    + key.followers().size()
-                    + key.blocked().size()
-                    + key.redriven().size()
-                    + arrivals.getOrDefault(node.key, 0L);
+            long elements = key.size()
+                    + arrivals.getOrDefault(node.key, 0L)
+                    + detached.at(node.key).size();
             keep(best, new Size(key.active() == 0 ? key.next(true) : key.active(), elements), max);
         }
         for (Node<Long> node : ordering.alone()) {
-            keep(best, new Size(node.value, 1 + arrivals.getOrDefault(node.key, 0L)), max);
+            keep(
+                    best,
+                    new Size(
+                            node.value,
+                            1
+                                    + arrivals.getOrDefault(node.key, 0L)
+                                    + detached.at(node.key).size()),
+                    max);
         }
+        onlyDetached().forEach(size -> keep(best, size, max));
         return best.stream().sorted(LARGEST_FIRST).toList();
     }
 
@@ -128,7 +148,7 @@ public final class KeyRanking {
 
     /** A hold comes first, because it outlasts the leases, and an operator can end it. */
     private Wait waitOf(long key, long elements, LongSummaryStatistics inFlight) {
-        long sequence = decisive(key, elements, inFlight);
+        long sequence = elements == 0 ? detached.of(key).first() : decisive(key, elements, inFlight);
         DeliveryRecord record = record(sequence);
         long held = KeyDeliveries.heldUntil(queue, key);
         if (record.awaitsRepair()) {
@@ -188,23 +208,24 @@ public final class KeyRanking {
 
     /** Whether a key has elements. */
     public boolean contains(long key) {
-        return ordering.get(key) != null;
+        return ordering.get(key) != null || !detached.of(key).isEmpty();
     }
 
     /** Up to {@code max} elements from whose envelope a key's text can be read. The last blocked one comes first, because it is consumed last. */
     public List<Long> samples(long key, int max) {
         OrderingKeys.Key members = ordering.get(key);
-        if (members == null) {
-            return List.of();
-        }
-        LongStream.Builder arrivals =
-                members.hasBlocked() ? null : ordering.arrivals().byKey().get(key);
-        LongStream blocked = LongStream.concat(ends(members.blocked()), ends(members.redriven()));
-        return LongStream.concat(arrivals == null ? blocked : arrivals.build(), unblocked(members))
+        return LongStream.concat(members == null ? LongStream.empty() : samples(key, members), ends(detached.of(key)))
                 .filter(sequence -> !record(sequence).isDamaged())
                 .limit(max)
                 .boxed()
                 .toList();
+    }
+
+    private LongStream samples(long key, OrderingKeys.Key members) {
+        LongStream.Builder arrivals =
+                members.hasBlocked() ? null : ordering.arrivals().byKey().get(key);
+        LongStream blocked = LongStream.concat(ends(members.blocked()), ends(members.redriven()));
+        return LongStream.concat(arrivals == null ? blocked : arrivals.build(), unblocked(members));
     }
 
     private static LongStream ends(ScatteredSequences sequences) {

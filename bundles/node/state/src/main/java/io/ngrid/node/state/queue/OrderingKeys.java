@@ -94,6 +94,10 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
             return !element.ttlExempt() && !blocked.isEmpty() && blocked.first() < sequence;
         }
 
+        long size() {
+            return (active == 0 ? 0L : 1L) + followers.size() + blocked.size() + redriven.size();
+        }
+
         private boolean hasOthers() {
             return hasBlocked() || !followers.isEmpty();
         }
@@ -136,7 +140,8 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
             return this;
         }
         long hash = any.orderingKey();
-        if (old == null
+        // An element that joins its key later can precede others, on which results depend.
+        if (before == null
                 && isBlocked(any)
                 && !any.ttlExempt()
                 && released.isEmpty()
@@ -200,6 +205,12 @@ record OrderingKeys(PackedMap<Long> alone, SequenceTree<Key> keys, Arrivals arri
         return active == null
                 ? key
                 : new Key(active, EMPTY.followers, ScatteredSequences.NONE, ScatteredSequences.NONE);
+    }
+
+    /** The number of elements of a key, with its arrivals. */
+    long count(long hash) {
+        Key key = get(hash);
+        return key == null ? 0 : key.size() + arrivals.count(hash);
     }
 
     /** The element of a released key that becomes active next; 0 if the key has an active element, or none. */

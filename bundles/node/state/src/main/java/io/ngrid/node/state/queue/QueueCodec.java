@@ -242,7 +242,12 @@ public final class QueueCodec {
                 PackedMapCodec.read(in, Records.NONE.others()),
                 Reasons.of(readSet(in), empty.records().reasons().last()),
                 readRanked(in),
-                new WaitIndex(readSet(in), PackedMapCodec.read(in, WaitIndex.NONE.dueTimes()), SequenceSet.NONE));
+                new WaitIndex(
+                        readSet(in),
+                        PackedMapCodec.read(in, WaitIndex.NONE.dueTimes()),
+                        SequenceSet.NONE,
+                        DetachedKeys.NONE),
+                JobIndex.NONE);
         ElementSizes sizes = new ElementSizes(PackedMapCodec.read(in, ElementSizes.NONE.bySequence()));
         return empty.withEarly(early).withLoaded(records).with(sizes);
     }

@@ -6,8 +6,9 @@ import io.ngrid.node.collect.SequenceTree.Aggregator;
 import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import java.util.Objects;
+import java.util.UUID;
 
-/** The packed form of a record. Checkpoints contain it, so the fields and their order must not change. */
+/** The packed form of a record. Checkpoints contain it, so the fields and their order must not change. A page lacks the columns that were appended later, which read as 0. */
 final class RecordLayout implements RowLayout<DeliveryRecord> {
     private static final Status[] STATUSES = Status.values();
     private static final int STATUS_MASK = 7;
@@ -18,8 +19,11 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
     private static final int FOR_CLIENT = 128;
     private static final int LOSSES_SHIFT = 8;
 
-    /** A flag in the column of the priority. */
-    private static final int DAMAGED = 16;
+    // The column of the priority also has the flags of the options.
+    private static final int OPTION_FLAGS =
+            ElementOptions.DAMAGED | ElementOptions.SUPERSEDED | ElementOptions.DETACHED;
+    private static final int HAS_JOB = 128;
+    private static final UUID NO_JOB = new UUID(0, 0);
 
     private static final DeadLetter ALIVE = new DeadLetter("", 0, 0, 0);
 
@@ -30,7 +34,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
 
     @Override
     public int fields() {
-        return 12;
+        return 14;
     }
 
     /** The deadline is one of the aggregator's numbers. */
@@ -49,7 +53,9 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         row.string(record.node());
         row.number(record.orderingKey());
         // A column of zeros takes no space.
-        row.number((record.options().priority() ^ ElementOptions.NONE.priority()) | (record.isDamaged() ? DAMAGED : 0));
+        row.number((record.options().priority() ^ ElementOptions.NONE.priority())
+                | record.options().flags()
+                | (record.options().job() == null ? 0 : HAS_JOB));
         row.number(
                 record.options().expires() == DeliveryRecord.NO_DEADLINE
                         ? 0
@@ -59,6 +65,9 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         row.number(record.deadLetter() == null ? record.options().due() : letter.time());
         row.number(letter.attempts());
         row.number(letter.size());
+        UUID job = Objects.requireNonNullElse(record.options().job(), NO_JOB);
+        row.number(job.getMostSignificantBits());
+        row.number(job.getLeastSignificantBits());
     }
 
     @Override
@@ -70,7 +79,7 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         String node = row.string();
         long orderingKey = row.number();
         long options = row.number();
-        long priority = (options & ~DAMAGED) ^ ElementOptions.NONE.priority();
+        long priority = (options & ~(OPTION_FLAGS | HAS_JOB)) ^ ElementOptions.NONE.priority();
         long expires = row.number();
         if (priority < 0 || priority > OfferOptions.MAX_PRIORITY) {
             throw new IllegalArgumentException("unknown priority " + priority);
@@ -78,9 +87,10 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
         String reason = Objects.requireNonNullElse(row.string(), "");
         long reasonNumber = row.number();
         long time = row.number();
-        DeadLetter letter = (flags & DEAD) == 0
-                ? null
-                : new DeadLetter(reason, reasonNumber, time, (int) row.number(), (int) row.number());
+        int failures = (int) row.number();
+        int size = (int) row.number();
+        DeadLetter letter = (flags & DEAD) == 0 ? null : new DeadLetter(reason, reasonNumber, time, failures, size);
+        UUID job = (options & HAS_JOB) == 0 ? null : new UUID(row.number(), row.number());
         long deadline = status == Status.BLOCKED ? blockedOnlyFrom : dueTime;
         return new DeliveryRecord(
                 status,
@@ -91,9 +101,12 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
                 (flags & TTL_EXEMPT) != 0,
                 letter,
                 orderingKey,
-                ElementOptions.of((int) priority, expires == 0 ? DeliveryRecord.NO_DEADLINE : expires)
-                        .withDue(letter == null ? time : 0)
-                        .withDamage((options & DAMAGED) != 0),
+                ElementOptions.of(
+                        (int) priority,
+                        expires == 0 ? DeliveryRecord.NO_DEADLINE : expires,
+                        letter == null ? time : 0,
+                        job,
+                        (int) (options & OPTION_FLAGS)),
                 LastError.of(
                         letter == null ? reasonNumber : 0,
                         (flags & LEASE_EXPIRED) != 0,
@@ -104,7 +117,8 @@ final class RecordLayout implements RowLayout<DeliveryRecord> {
     @Override
     public long bytes(DeliveryRecord record) {
         DeadLetter letter = record.deadLetter();
-        return (record.options().isNone() ? 64 : 88)
+        return (record.options().isNone() ? 64 : 104)
+                + (record.options().job() == null ? 0 : 32)
                 + (record.lastError().isNone() ? 0 : 24)
                 + (letter == null ? 0 : 40 + (letter.reason().isEmpty() ? 0 : RowLayout.stringBytes(letter.reason())));
     }

@@ -19,7 +19,8 @@ record Records(
         PackedMap<DeliveryRecord> others,
         Reasons reasons,
         OptionIndex options,
-        WaitIndex waits)
+        WaitIndex waits,
+        JobIndex jobs)
         implements Iterable<Node<DeliveryRecord>> {
     private static final PackedMap<DeliveryRecord> EMPTY = new PackedMap<>(new RecordLayout());
 
@@ -28,7 +29,8 @@ record Records(
                     DeliveryRecord.offered(0, 0).with(ElementOptions.of(priority, DeliveryRecord.NO_DEADLINE)))
             .toList();
 
-    static final Records NONE = new Records(EMPTY, EMPTY, Reasons.NONE, OptionIndex.NONE, WaitIndex.NONE);
+    static final Records NONE =
+            new Records(EMPTY, EMPTY, Reasons.NONE, OptionIndex.NONE, WaitIndex.NONE, JobIndex.NONE);
 
     int size() {
         return leases.size() + others.size();
@@ -43,7 +45,8 @@ record Records(
                 + others.memoryBytes()
                 + reasons.live().memoryBytes()
                 + options.memoryBytes()
-                + waits.memoryBytes();
+                + waits.memoryBytes()
+                + jobs.memoryBytes();
     }
 
     /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
@@ -90,7 +93,8 @@ record Records(
                 changed(others, false, sequence, before, after),
                 reasons.changed(before, after),
                 options.changed(sequence, before, after),
-                waits.changed(sequence, before, after));
+                waits.changed(sequence, before, after),
+                jobs.changed(sequence, before, after));
     }
 
     private static PackedMap<DeliveryRecord> changed(
@@ -110,15 +114,19 @@ record Records(
     }
 
     Records with(Reasons changed) {
-        return new Records(leases, others, changed, options, waits);
+        return new Records(leases, others, changed, options, waits, jobs);
     }
 
     Records with(OptionIndex changed) {
-        return new Records(leases, others, reasons, changed, waits);
+        return new Records(leases, others, reasons, changed, waits, jobs);
     }
 
     Records with(WaitIndex changed) {
-        return new Records(leases, others, reasons, options, changed);
+        return new Records(leases, others, reasons, options, changed, jobs);
+    }
+
+    Records with(JobIndex changed) {
+        return new Records(leases, others, reasons, options, waits, changed);
     }
 
     Records cleared() {
@@ -126,6 +134,12 @@ record Records(
     }
 
     Records editing(@Nullable Object editor) {
-        return new Records(leases.editing(editor), others.editing(editor), reasons, options.editing(editor), waits);
+        return new Records(
+                leases.editing(editor),
+                others.editing(editor),
+                reasons,
+                options.editing(editor),
+                waits,
+                jobs.editing(editor));
     }
 }
