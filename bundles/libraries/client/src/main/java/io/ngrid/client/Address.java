@@ -29,7 +29,7 @@ record Address(boolean tls, String host, int port) {
         }
         throw new ConfigurationException(
                 "The address '" + Printable.value(text)
-                        + "' is not allowed: write HOST:PORT for TLS, or amqp://HOST:PORT for plain text, with a port from 1 to 65535");
+                        + "' is not allowed: write HOST:PORT for TLS, or amqp://HOST:PORT for plain text, with a port from 1 to 65535, and an IPv6 address in brackets");
     }
 
     /** Returns the shortest form that {@link #parse} accepts with a port. */

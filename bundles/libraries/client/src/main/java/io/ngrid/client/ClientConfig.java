@@ -136,7 +136,7 @@ public final class ClientConfig {
                 throw new ConfigurationException(
                         "The addresses of a client cannot have a user, a password or options: pass the login separately");
             }
-            addresses = Stream.of(value.split(",", -1))
+            addresses = Stream.of(value.strip().replaceFirst(",$", "").split(",", -1))
                     .map(text -> Address.parse(text.strip()))
                     .distinct()
                     .toList();

@@ -3,6 +3,7 @@ package io.ngrid.client;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.login.ClientHandshake;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A user of the AMQP server, with its password. Immutable. No method reveals the password.
@@ -24,10 +25,15 @@ public final class Login {
      * @param user the name in the server's realm
      * @param password its password
      * @return the login
-     * @throws ConfigurationException if either is empty or contains NUL, or if they have more than about 8 KiB together
+     * @throws ConfigurationException if either is null, as for an unset environment variable, is empty or contains NUL, or if they have more than about 8 KiB together
      */
-    public static Login of(String user, String password) {
-        if (user.isEmpty() || password.isEmpty() || user.contains("\0") || password.contains("\0")) {
+    public static Login of(@Nullable String user, @Nullable String password) {
+        if (user == null
+                || password == null
+                || user.isEmpty()
+                || password.isEmpty()
+                || user.contains("\0")
+                || password.contains("\0")) {
             throw new ConfigurationException("A login needs a user and a password, and neither may contain NUL");
         }
         byte[] frame = ClientHandshake.login(user, password);

@@ -35,7 +35,7 @@ final class LoginExchange {
         } else if (answer.length < header.length) {
             // A load balancer without servers does this, and so does a TLS port of 1.12.0.
             throw new EOFException("it has closed the connection without an answer"
-                    + (isPlain ? "; if it requires TLS, remove amqp:// from the address" : ""));
+                    + (isPlain ? "; check that this is its AMQP port, and remove amqp:// if it requires TLS" : ""));
         } else if (new String(answer, StandardCharsets.ISO_8859_1).startsWith("AMQP")) {
             throw new RefusedException("it speaks only AMQP, so it is NGrid 1.12.0 or older, or another broker:"
                     + " upgrade the servers to 1.13 or later, or use JMS");

@@ -66,14 +66,14 @@ final class SocketConnection implements Dialer.Connection {
             events.loggedIn();
             read(socket.getInputStream());
             events.closed("it has closed the connection", false);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             events.closed(describe(e), e instanceof RefusedException);
         } finally {
             close();
         }
     }
 
-    private static String describe(Exception failure) {
+    private static String describe(Throwable failure) {
         return Printable.message(
                 failure instanceof UnknownHostException
                         ? "its name cannot be resolved"

@@ -36,7 +36,7 @@ final class TlsHandshake {
         } catch (SSLException e) {
             if (wire.hasReceivedPlainText()) {
                 throw new RefusedException(
-                        "it does not use TLS: set tls.certificate on the server, or select plain text with "
+                        "it does not use TLS: check that this is its AMQP port. If so, set tls.certificate on the server, or select plain text with "
                                 + new Address(false, address.host(), address.port()),
                         e);
             }

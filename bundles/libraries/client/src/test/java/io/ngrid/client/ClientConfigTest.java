@@ -44,7 +44,7 @@ class ClientConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a,", "a:0", "a:65536", "a:x", "tcp://a:1", "::1", "a b", "amqp://"})
+    @ValueSource(strings = {"", ",", "a,,b", "a:0", "a:65536", "a:x", "tcp://a:1", "::1", "a b", "amqp://"})
     void refusesAMalformedAddress(String text) {
         assertRefused(() -> config(text), "HOST:PORT");
     }
@@ -80,5 +80,23 @@ class ClientConfigTest {
         assertRefused(() -> Login.of("", PASSWORD), "needs a user");
         assertRefused(() -> Login.of("ann", PASSWORD + "\0"), "NUL");
         assertRefused(() -> Login.of("ann", PASSWORD.repeat(ClientHandshake.MAX_FRAME)), "too long");
+    }
+
+    @Test
+    void ignoresATrailingComma() {
+        assertThat(ClientConfig.builder()
+                        .addresses("a:1, b:2, ")
+                        .login(Login.of("user", "password"))
+                        .build()
+                        .addresses())
+                .map(Address::toString)
+                .containsExactly("a:1", "b:2");
+    }
+
+    @Test
+    void explainsAMissingPassword() {
+        assertThatThrownBy(() -> Login.of("user", null))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("needs a user and a password");
     }
 }

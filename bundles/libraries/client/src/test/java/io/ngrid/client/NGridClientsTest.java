@@ -19,23 +19,30 @@ import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.HeldLock;
 import io.ngrid.api.NGridClient;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.SharedMap;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.node.remote.RemoteGrid;
+import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.tls.CertificateAuthority;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +150,10 @@ class NGridClientsTest {
                 ClientConnection listed = server.connections().getFirst();
                 assertThat(listed.clientId()).isEqualTo(grid.name());
                 assertThat(listed.product()).matches("ngrid-client \\d+\\.\\d+");
+                eventually(() -> listed.links().stream()
+                        .map(link -> link.role() + " " + link.queue())
+                        .toList()
+                        .equals(List.of("PRODUCER orders", "CONSUMER orders")));
                 listed.close("An operator has closed it");
                 eventually(() -> server.connections().stream().anyMatch(next -> next.id() != listed.id()));
                 grid.atomically(lock.holding(), orders.offering("4712"));
@@ -158,6 +169,100 @@ class NGridClientsTest {
             eventually(() -> grid.reason().contains("refused the login"));
             assertThat(server.connections()).isEmpty();
         }
+    }
+
+    @Test
+    void aClientOfAReplacedClusterAsksForARestartUntilItsOwnReturns() {
+        try (TestCluster other = new TestCluster(directory.resolve("other"), 1, NGridNodes::start)
+                .start()
+                .awaitReady()) {
+            AmqpServer first = AmqpServers.start(node(), plainServer().build());
+            AmqpConfig samePort = plainServer().port(first.port()).build();
+            try (RemoteGrid grid = (RemoteGrid)
+                    NGridClients.connect(at("amqp://127.0.0.1", first).build())) {
+                first.close();
+                assertThat(grid.needsRestart()).isFalse();
+
+                try (AmqpServer _ = AmqpServers.start(other.node(1), samePort)) {
+                    eventually(grid::needsRestart);
+                    assertThat(grid.reason()).contains("restart the client");
+                }
+                try (AmqpServer _ = AmqpServers.start(node(), samePort)) {
+                    eventually(() -> grid.canServe() && !grid.needsRestart());
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("hosts")
+    void onlyTheWaitBeyondTheLimitFails() {
+        try (AmqpServer server = serve(Map.of());
+                NGridClient grid = connect(server, "admin")) {
+            long connection = server.connections().getFirst().id();
+            List<CompletableFuture<List<Delivery<String>>>> waits = IntStream.rangeClosed(
+                            0, ClientLimits.MAX_WAIT_LISTS)
+                    .mapToObj(queue -> grid.queue("idle-" + queue, Codecs.string())
+                            .receiveAsync(1, Duration.ofHours(1), Duration.ofHours(1)))
+                    .toList();
+
+            eventually(() -> waits.stream().anyMatch(CompletableFuture::isDone));
+
+            assertThat(waits)
+                    .filteredOn(CompletableFuture::isDone)
+                    .singleElement()
+                    .satisfies(wait -> assertThat(wait.exceptionNow())
+                            .isInstanceOf(OverloadedException.class)
+                            .hasMessageContaining("wait on 1000 queues"));
+            assertThat(server.connections()).map(ClientConnection::id).containsExactly(connection);
+        }
+    }
+
+    @Test
+    @Tag("hosts")
+    void aSmallHeapLimitsReceivesAndCallsButKeepsTheConnection() throws Exception {
+        DistributedQueue<byte[]> large = node().queue("large", Codecs.bytes());
+        IntStream.range(0, 40).forEach(_ -> large.add(new byte[1_000_000]));
+        try (AmqpServer server = AmqpServers.start(node(), plainServer().build())) {
+            Process client = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-Xmx32m",
+                            "-XX:+ExitOnOutOfMemoryError",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            SmallClient.class.getName(),
+                            "amqp://127.0.0.1:" + server.port())
+                    .redirectErrorStream(true)
+                    .start();
+            try {
+                assertThat(client.inputReader().readAllAsString()).contains("received 40", "raise -Xmx");
+            } finally {
+                client.destroyForcibly();
+            }
+        }
+    }
+
+    static final class SmallClient {
+        static void main(String[] address) throws InterruptedException {
+            try (NGridClient grid = NGridClients.connect(address[0], Login.of("admin", PASSWORD))) {
+                DistributedQueue<byte[]> large = grid.queue("large", Codecs.bytes());
+                int count = 0;
+                while (!large.isEmpty()) {
+                    List<Delivery<byte[]>> batch = large.receive(40, Duration.ZERO, Duration.ofHours(1));
+                    batch.forEach(Delivery::ack);
+                    count += batch.size();
+                }
+                IO.println("received " + count);
+                try {
+                    large.add(new byte[5_000_000]);
+                } catch (IllegalArgumentException e) {
+                    IO.println(e.getMessage());
+                }
+            }
+        }
+
+        private SmallClient() {}
     }
 
     @Test

@@ -70,6 +70,10 @@ sealed interface GridStatus {
 
         @Override
         public Probe live() {
+            if (client instanceof RemoteGrid remote && remote.needsRestart()) {
+                return new Probe(List.of(new HealthCheck(
+                        false, "cluster", "the cluster has been restored or replaced; restart this instance")));
+            }
             boolean closed = client instanceof RemoteGrid remote && remote.isClosed();
             return new Probe(List.of(new HealthCheck(!closed, "state", closed ? "CLOSED" : "OPEN")));
         }

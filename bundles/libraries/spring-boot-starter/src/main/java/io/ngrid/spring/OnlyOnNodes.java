@@ -66,7 +66,7 @@ final class OnlyOnNodes {
                 .forEach(name -> problems.add(name + " asks for the Actuator endpoint ngrid, which only a node has"));
         if (!problems.isEmpty()) {
             throw new ConfigurationException(
-                    "This instance is a client, which cannot honour these properties:\n" + String.join("\n", problems));
+                    "This instance is a client, which cannot honour these properties. " + String.join(". ", problems));
         }
     }
 

@@ -2,6 +2,7 @@ package io.ngrid.runtime.worker;
 
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.runtime.CapacityReachedException;
 import io.ngrid.runtime.FailureReason;
@@ -54,6 +55,7 @@ record Failure(
             if (cause instanceof StorageFullException
                     || cause instanceof OverloadedException
                     || cause instanceof NoQuorumException
+                    || cause instanceof PermissionDeniedException
                     || cause instanceof CapacityReachedException) {
                 return cause;
             }

@@ -10,6 +10,7 @@ import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.StorageFullException;
@@ -32,6 +33,7 @@ class RefusalsTest {
                 FULL,
                 new OverloadedException("not executed"),
                 new NoQuorumException("not executed"),
+                new PermissionDeniedException("not executed"),
                 new IllegalStateException("Queue full", new CapacityReachedException("invoices")),
                 new Exception("cannot invoice", new CompletionException(FULL)));
     }

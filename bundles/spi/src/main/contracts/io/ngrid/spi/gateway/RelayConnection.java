@@ -1,5 +1,8 @@
 package io.ngrid.spi.gateway;
 
+import io.ngrid.api.ClientLink;
+import java.util.List;
+
 /** A client's connection to its relay, as the owner of the {@link RelaySocket} uses it. Thread-safe; no method blocks. */
 public interface RelayConnection {
     /**
@@ -36,4 +39,11 @@ public interface RelayConnection {
      * @return a text such as {@code 1.13}, or an empty string until the client has introduced itself
      */
     String release();
+
+    /**
+     * Returns the queues and topics that the client has used on this connection.
+     *
+     * @return a producer or consumer for each, without its numbers of messages
+     */
+    List<ClientLink> links();
 }

@@ -28,8 +28,8 @@ final class OutageWatch implements Runnable {
             server.endOutage();
         } else if (System.nanoTime() - lastServing >= limit.toNanos()
                 && server.outage().isEmpty()) {
-            String reason = "The node has been stopped or without a quorum for outage.timeout (" + limit.toMillis()
-                    + " ms), so AMQP clients must use another node";
+            String reason = "The node has been starting, stopped or without a quorum for outage.timeout ("
+                    + limit.toMillis() + " ms), so AMQP clients must use another node";
             LOG.warn("{}", reason);
             server.beginOutage(reason);
         }

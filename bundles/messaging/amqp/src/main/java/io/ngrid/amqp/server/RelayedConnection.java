@@ -6,7 +6,6 @@ import io.ngrid.api.ClientGateway.Counter;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.RelayConnection;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.qpid.protonj2.types.transport.ConnectionError;
@@ -43,7 +42,11 @@ final class RelayedConnection implements AdmittedConnection, RelayChannel.Owner 
         this.login = login;
         id = server.nextId();
         loop = new GuardedLoop(channel.eventLoop(), () -> {}, failure -> expel(Refusal.of(failure)));
-        view = new ConnectionView(this, channel.eventLoop(), address, List::of);
+        view = new ConnectionView(
+                this,
+                channel.eventLoop(),
+                address,
+                () -> Objects.requireNonNull(relay).links());
         socket = new RelayChannel(channel, reader, this);
     }
 
@@ -55,7 +58,9 @@ final class RelayedConnection implements AdmittedConnection, RelayChannel.Owner 
     static void open(ServerContext server, Channel channel, FrameReader reader, String address, Login login) {
         GatewayNode node = server.backend().node();
         if (node == null) {
-            throw new Refusal(ConnectionError.CONNECTION_FORCED, "The server's node is not running");
+            throw new Refusal(
+                    ConnectionError.CONNECTION_FORCED,
+                    "The server's node is not running, or its application is still starting");
         }
         RelayedConnection connection = new RelayedConnection(server, node, channel, reader, address, login);
         server.admit(connection);
@@ -79,6 +84,7 @@ final class RelayedConnection implements AdmittedConnection, RelayChannel.Owner 
     @Override
     public void received(byte[] chunk) {
         Objects.requireNonNull(relay).received(chunk);
+        view.changed(); // an idle client pings every second
     }
 
     @Override

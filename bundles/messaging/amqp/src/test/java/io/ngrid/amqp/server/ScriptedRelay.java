@@ -2,12 +2,14 @@ package io.ngrid.amqp.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.api.ClientLink;
 import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.GatewayNode;
 import io.ngrid.spi.gateway.RelayConnection;
 import io.ngrid.spi.gateway.RelaySocket;
 import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -70,5 +72,10 @@ final class ScriptedRelay implements RelayConnection {
     @Override
     public String release() {
         return "1.13";
+    }
+
+    @Override
+    public List<ClientLink> links() {
+        return List.of();
     }
 }

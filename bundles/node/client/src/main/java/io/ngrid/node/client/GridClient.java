@@ -32,7 +32,7 @@ public interface GridClient {
     int UNKNOWN = -1;
 
     /** A receive ends with the element that reaches this size. The state does not know sizes, so the proxy releases the others. */
-    long MAX_RECEIVE_BYTES = 32 << 20;
+    long MAX_RECEIVE_BYTES = Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /** Maximum number of pending calls of each kind in a node [R7]. */
     int MAX_PENDING_CALLS = 65_536;

@@ -8,6 +8,15 @@ public record ClientLimits(SizeLimits sizes) {
     /** The open sessions of all clients. */
     public static final int MAX_SESSIONS = 20_000;
 
+    /** The queues on which the calls of one client may wait at the same time. */
+    public static final int MAX_WAIT_LISTS = 1_000;
+
+    /** The queues, topics and maps that one client follows. It forgets the oldest for a further one. */
+    public static final int MAX_FOLLOWED_OBJECTS = 8_000;
+
+    /** The locks that one client follows. The waiters for further ones retry by a timer. */
+    public static final int MAX_FOLLOWED_LOCKS = 2_000;
+
     /** The time after which the session of a client without a connection ends, unless {@code session.timeout} is shorter. */
     public static final long SESSION_TIMEOUT_NANOS = 120_000_000_000L;
 

@@ -231,11 +231,15 @@ public final class RemoteGrid implements NGridClient, Outboxes.Destinations {
         return closed.get();
     }
 
+    /** Whether only a new client can be served, because the cluster has been restored or replaced. */
+    public boolean needsRestart() {
+        return parts.engine.needsRestart();
+    }
+
     @Override
     public void close() {
-        if (closed.compareAndSet(false, true)) {
-            parts.close();
-        }
+        closed.set(true);
+        parts.close(); // a second caller waits for the workers too
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ngrid.node.client.lock;
 
 import io.ngrid.api.AtomicPart;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.PermissionDeniedException;
 import io.ngrid.node.client.LossCallback;
 import io.ngrid.node.command.LockAction;
 import io.ngrid.runtime.LeaseTimer;
@@ -9,6 +10,7 @@ import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.OutOfMemory;
 import io.ngrid.spi.callback.TaskTimer;
 import io.ngrid.spi.callback.Uninterruptibly;
+import io.ngrid.spi.tls.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,9 @@ final class RenewedLock implements HeldLock {
     private @Nullable Runnable unfollow;
     private boolean lost;
     private boolean released;
+
+    /** The failure of the latest renewal, if that was for lack of a permission. */
+    private volatile @Nullable PermissionDeniedException denial;
 
     RenewedLock(LockRuntime runtime, String name, long token, long leaseNanos, long sentAt) {
         this.runtime = runtime;
@@ -104,9 +109,11 @@ final class RenewedLock implements HeldLock {
 
     private void check() {
         if (!isHeld()) {
+            PermissionDeniedException denied = denial;
             loseUnexpectedly(
-                    "no renewal was acknowledged in time; this node was cut off from the cluster, overloaded, paused"
-                            + " or suspended");
+                    denied != null
+                            ? "its renewal was " + denied.getMessage()
+                            : "no renewal was acknowledged in time; this node was cut off from the cluster, overloaded, paused or suspended");
         } else if (runtime.waiters.isBroken(name, token)) {
             loseUnexpectedly("an operator has broken it");
         } else {
@@ -130,7 +137,10 @@ final class RenewedLock implements HeldLock {
                             () -> runtime.client
                                     .renew(new LockAction.Renew(name, token, leaseNanos), leaseNanos)
                                     .thenAccept(response -> answered(now, response.flag())))
-                    .whenComplete((done, failure) -> scheduleRenewal());
+                    .whenComplete((_, failure) -> {
+                        denial = failure == null ? null : Causes.find(failure, PermissionDeniedException.class);
+                        scheduleRenewal();
+                    });
             scheduleRenewal();
         }
     }

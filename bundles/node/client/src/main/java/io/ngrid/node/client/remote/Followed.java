@@ -1,5 +1,7 @@
 package io.ngrid.node.client.remote;
 
+import io.ngrid.api.OverloadedException;
+import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.node.state.CatalogView;
 import io.ngrid.node.state.lock.LockState;
 import io.ngrid.node.state.lock.Locks;
@@ -8,10 +10,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The objects that a client follows, and the calls that wait for their views [K6]. Event loop only, except {@link #catalog}. */
@@ -27,6 +31,7 @@ final class Followed {
 
     private final Map<String, Integer> lockUsers = new HashMap<>();
     private final List<Waiter> waiters = new ArrayList<>();
+    private int followedLocks;
     private Locks locks = Locks.NONE;
     private volatile FollowedCatalog catalog = FollowedCatalog.EMPTY;
 
@@ -44,24 +49,48 @@ final class Followed {
     void follow(ObjectName object, long index, long deadline, CompletableFuture<?> known) {
         if (catalog.indexOf(object.kind() == ObjectName.Kind.MAP, object.name()) >= Math.max(1, index)) {
             completions.accept(() -> known.complete(null));
-        } else {
+        } else if (indexes.containsKey(object) || makeRoom()) {
             waiters.add(new Waiter(object, index, deadline, known));
             out.accept(new ClientFrame.Follow(object, indexes.merge(object, index, Math::max)));
+        } else {
+            RuntimeException failure = new OverloadedException("not executed: the client is opening "
+                    + ClientLimits.MAX_FOLLOWED_OBJECTS + " queues, topics and maps at once");
+            completions.accept(() -> known.completeExceptionally(failure));
         }
     }
 
+    /** No call closes a queue or map, so the oldest view goes. Its handles then open their object again, as after a deletion. */
+    private boolean makeRoom() {
+        if (indexes.size() - followedLocks < ClientLimits.MAX_FOLLOWED_OBJECTS) {
+            return true;
+        }
+        Set<ObjectName> awaited = waiters.stream().map(Waiter::object).collect(Collectors.toSet());
+        ObjectName oldest = indexes.keySet().stream()
+                .filter(object -> object.kind() != ObjectName.Kind.LOCK && !awaited.contains(object))
+                .findFirst()
+                .orElse(null);
+        if (oldest != null) {
+            indexes.remove(oldest);
+            out.accept(new ClientFrame.Unfollow(oldest));
+            catalog = catalog.with(new ClientFrame.View(oldest, 0, new ObjectView.Absent()));
+        }
+        return oldest != null;
+    }
+
     void followLock(String name) {
-        if (lockUsers.merge(name, 1, Integer::sum) == 1) {
+        if (lockUsers.merge(name, 1, Integer::sum) == 1 && followedLocks < ClientLimits.MAX_FOLLOWED_LOCKS) {
             ObjectName lock = new ObjectName(ObjectName.Kind.LOCK, name);
+            followedLocks++;
             indexes.put(lock, 0L);
             out.accept(new ClientFrame.Follow(lock, 0));
         }
     }
 
     void unfollowLock(String name) {
-        if (lockUsers.computeIfPresent(name, (_, users) -> users == 1 ? null : users - 1) == null) {
-            ObjectName lock = new ObjectName(ObjectName.Kind.LOCK, name);
-            indexes.remove(lock);
+        ObjectName lock = new ObjectName(ObjectName.Kind.LOCK, name);
+        if (lockUsers.computeIfPresent(name, (_, users) -> users == 1 ? null : users - 1) == null
+                && indexes.remove(lock) != null) {
+            followedLocks--;
             out.accept(new ClientFrame.Unfollow(lock));
             publish(locks.without(name));
         }

@@ -89,6 +89,9 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
     private volatile @Nullable UUID cluster;
     private boolean isProvisional = true;
     private boolean inOutage;
+    private boolean isRefused;
+    private boolean hasSeenOtherCluster;
+    private volatile boolean needsRestart;
     private long unsettledBytes;
     private long settleNanos;
     private boolean retired;
@@ -174,6 +177,7 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
             UUID theirs = next.cluster();
             boolean isOther = theirs != null && cluster != null && !theirs.equals(cluster);
             if (isOther && !isProvisional) { // [K3] the client's locks, leases and order belong to one cluster
+                hasSeenOtherCluster = true;
                 return "it belongs to cluster " + theirs + ", but this client has used cluster " + cluster
                         + ". Correct the addresses, or restart the client if the cluster was restored";
             } else if (isOther) {
@@ -212,7 +216,7 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
             setReason(why, false);
             changeLeader(null);
             if (isFinal) {
-                connected.completeExceptionally(new ConfigurationException("the client was refused by " + why));
+                onRefused(why);
             }
             if (retired) {
                 finished.complete(null); // its session expires
@@ -220,8 +224,28 @@ public final class RemoteEngine implements EventLoopClient.Inbox, RemoteViews {
         }
     }
 
+    /** All addresses have refused the client, which keeps trying. The first cause of the outage has usually been another. */
+    private void onRefused(String why) {
+        if (connected.state() == Future.State.SUCCESS && !isRefused && !retired) {
+            LOG.error("event=client_refused client={}: every address refuses it. {}", self.node(), why);
+        }
+        isRefused = true;
+        needsRestart = hasSeenOtherCluster;
+        connected.completeExceptionally(new ConfigurationException("the client cannot use " + why));
+    }
+
+    /** Whether all addresses refuse the client, and one of them leads to another cluster than it has used. Any thread. */
+    public boolean needsRestart() {
+        return needsRestart;
+    }
+
     private void setReason(String why, boolean canServe) {
         reason = why;
+        if (canServe) {
+            isRefused = false;
+            hasSeenOtherCluster = false;
+            needsRestart = false;
+        }
         if (canServe && inOutage) {
             LOG.info("event=client_connected client={} address={}", self.node(), link.address());
         } else if (!canServe && !inOutage && connected.state() == Future.State.SUCCESS && !retired) {

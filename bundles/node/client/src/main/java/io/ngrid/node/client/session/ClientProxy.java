@@ -4,6 +4,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.api.SessionExpiredException;
 import io.ngrid.node.client.BatchTooLargeException;
 import io.ngrid.node.client.GridClient;
@@ -14,6 +15,7 @@ import io.ngrid.node.command.DeliveryAction;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.ClientLimits;
 import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
@@ -100,6 +102,7 @@ public final class ClientProxy {
 
     private final Out out;
     private final int maxCallBytes;
+    private final boolean isClient;
     private final LeaderConnection connection = new LeaderConnection();
     private final WaitingCalls waiting = new WaitingCalls();
     private final ReadPipeline reads;
@@ -124,6 +127,7 @@ public final class ClientProxy {
     public ClientProxy(UUID session, long start, SizeLimits limits, FlowLimits flow, Out out, long nowNanos) {
         this.out = out;
         maxCallBytes = limits.encodedCallBytes();
+        isClient = start == CLIENT;
         now = nowNanos;
         reads = new ReadPipeline(limits.windowBytes(), flow, this::sendRead);
         writes = new WritePipeline(session, limits, flow, out::send);
@@ -153,7 +157,7 @@ public final class ClientProxy {
         completer.accept(call);
         completer.backlog.onSubmitted(call, now);
         if (retired) {
-            completer.reject(call, new NodeClosedException("not executed: the node is closed"));
+            completer.reject(call, new NodeClosedException("not executed: the node or client is closed"));
         } else if (outOfServiceReason != null) {
             completer.reject(call, outOfServiceError());
         } else if (call.bytes() > maxCallBytes) {
@@ -162,6 +166,13 @@ public final class ClientProxy {
                     new IllegalArgumentException("a call of " + call.bytes()
                             + " bytes, including its names and settings, exceeds the limit of " + maxCallBytes
                             + " bytes: split it into smaller calls"));
+        } else if (isClient && call.bytes() > out.maxPolledBytes() / 2) {
+            // Running out of memory would end the connection, and each attempt would repeat that.
+            completer.reject(
+                    call,
+                    new IllegalArgumentException(
+                            "a call of " + call.bytes()
+                                    + " bytes needs a heap of eight times its size; raise -Xmx, or split it into smaller calls"));
         } else if (call instanceof PendingWrite turn && turn.turnOnly) {
             completer.track(turn);
             startWaiting(turn);
@@ -654,7 +665,14 @@ public final class ClientProxy {
                 && ExpectedElements.limitsInFlight(out.knownObjects(), poll.queue());
         waiting.add(write);
         completer.reschedule(write, write.waitEnd());
-        if (ackFollowers.followsUnsentAck(write)) {
+        if (isClient
+                && waiting.listCount() > ClientLimits.MAX_WAIT_LISTS) { // its relay would close the connection [K4]
+            completer.fail(
+                    write,
+                    new OverloadedException("not executed: the calls of this client already wait on "
+                            + ClientLimits.MAX_WAIT_LISTS + " queues; use several clients"),
+                    now);
+        } else if (ackFollowers.followsUnsentAck(write)) {
             retry(write, 0);
         }
     }

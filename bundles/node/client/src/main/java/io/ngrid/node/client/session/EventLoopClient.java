@@ -464,7 +464,7 @@ public final class EventLoopClient implements GridClient {
             }
         }
         if (!submitted) {
-            call.completeExceptionally(new NodeClosedException("not executed: the node is closed"));
+            call.completeExceptionally(new NodeClosedException("not executed: the node or client is closed"));
         }
         return call;
     }

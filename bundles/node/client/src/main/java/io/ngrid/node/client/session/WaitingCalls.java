@@ -101,6 +101,10 @@ final class WaitingCalls {
         }
     }
 
+    int listCount() {
+        return lists.size();
+    }
+
     /** The number of waiting calls by queue name. */
     OrderedMap<String, Integer> counts() {
         return counts;

@@ -1,9 +1,11 @@
 package io.ngrid.node.loop.relay;
 
+import io.ngrid.api.ClientLink;
 import io.ngrid.node.client.remote.ClientIdentity;
 import io.ngrid.spi.gateway.ClientRights;
 import io.ngrid.spi.gateway.RelayConnection;
 import io.ngrid.spi.gateway.RelaySocket;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +17,8 @@ final class Connection implements RelayConnection {
     private volatile String name = "";
     private volatile String release = "";
 
-    /** Event loop only. */
-    private @Nullable RelayedClient client;
+    /** Other threads may use only its {@link UsedQueues#links}. */
+    private volatile @Nullable RelayedClient client;
 
     Connection(Relay relay, Relay.Host host, String user, ClientRights rights, RelaySocket socket) {
         this.relay = relay;
@@ -37,8 +39,9 @@ final class Connection implements RelayConnection {
     /** The client is null if the heap was full when it was accepted [D5]. */
     private void onClient(Consumer<RelayedClient> event) {
         execute(() -> {
-            if (client != null) {
-                event.accept(client);
+            RelayedClient accepted = client;
+            if (accepted != null) {
+                event.accept(accepted);
             } else {
                 socket.close("the node has run out of memory");
             }
@@ -68,5 +71,11 @@ final class Connection implements RelayConnection {
     @Override
     public String release() {
         return release;
+    }
+
+    @Override
+    public List<ClientLink> links() {
+        RelayedClient accepted = client;
+        return accepted == null ? List.of() : accepted.used.links();
     }
 }

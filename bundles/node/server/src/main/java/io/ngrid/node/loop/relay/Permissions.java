@@ -277,7 +277,7 @@ final class Permissions {
                 return;
             }
         }
-        throw lacks("send or consume", "PERMISSION", Names.isTopic(queue) ? "topic" : "queue", queue);
+        throw lacks("send or consume", "send or role.ROLE.consume", Names.isTopic(queue) ? "topic" : "queue", queue);
     }
 
     private void onQueue(Use use, String name) throws Denied {

@@ -23,6 +23,7 @@ final class RelayedClient {
     final FrameAssembler frames;
     final RequestScreen screen;
     final AuditedCalls audited;
+    final UsedQueues used;
     final Consumer<ClientFrame.Hello> onHello;
     Permissions permissions;
 
@@ -80,7 +81,8 @@ final class RelayedClient {
         this.onHello = onHello;
         frames = new FrameAssembler(limits.frameBytes());
         audited = new AuditedCalls(user, host);
-        screen = new RequestScreen(limits, audited, new ConsumedQueues(queue -> host.consumes(user, queue), now), now);
+        used = new UsedQueues(queue -> host.consumes(user, queue), now);
+        screen = new RequestScreen(limits, audited, used, now);
         permissions = new Permissions(user, rights);
         sentNanos = now;
     }

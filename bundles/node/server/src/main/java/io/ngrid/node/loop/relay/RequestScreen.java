@@ -26,8 +26,8 @@ final class RequestScreen {
     /** The largest call has a key and a value for every 16 bytes. */
     private static final long MAX_ITEMS = ByteWriter.MAX_COUNT + (1 << 16);
 
-    /** The queues on which the calls of one client may wait at the same time. */
-    static final int MAX_WAIT_LISTS = 1_000;
+    /** A client may report its new waits before the end of its earlier ones. */
+    static final int MAX_WAIT_LISTS = 2 * ClientLimits.MAX_WAIT_LISTS;
 
     /** More waiting calls get their wakes one after another. */
     private static final int MAX_WAITERS = 16;
@@ -51,20 +51,20 @@ final class RequestScreen {
 
     private final ClientLimits limits;
     private final AuditedCalls audited;
-    private final ConsumedQueues consumed;
+    private final UsedQueues used;
     private final Set<WaitList> waitLists = new HashSet<>();
     private long secondNanos;
     private int openings;
 
-    RequestScreen(ClientLimits limits, AuditedCalls audited, ConsumedQueues consumed, long now) {
-        this.consumed = consumed;
+    RequestScreen(ClientLimits limits, AuditedCalls audited, UsedQueues used, long now) {
+        this.used = used;
         this.audited = audited;
         this.limits = limits;
         secondNanos = now;
     }
 
     void tick(Permissions permissions, CatalogView catalog, long now) {
-        consumed.tick(
+        used.tick(
                 () -> waitLists.stream()
                         .filter(list -> !list.room)
                         .map(list -> Request.Interest.queueOf(list.name))
@@ -95,7 +95,7 @@ final class RequestScreen {
         boolean unchanged = forwarded.size() == received.size();
         for (int i = 0; i < forwarded.size(); i++) {
             audited.forwarded(forwarded.get(i));
-            consumed.forwarded(forwarded.get(i), state);
+            used.forwarded(forwarded.get(i), state);
             operations += forwarded.get(i).operations();
             copies += state.hasSubscriptions() ? copies(forwarded.get(i), state) : 0;
             unchanged = unchanged && forwarded.get(i).equals(received.get(i));
@@ -130,9 +130,7 @@ final class RequestScreen {
                 require(
                         interest.waiters() >= 0 && interest.queue().length() <= Names.MAX_LOCK_NAME,
                         "an invalid wait list");
-                require(
-                        waitLists.size() <= MAX_WAIT_LISTS,
-                        "waits on more than " + MAX_WAIT_LISTS + " queues; use several clients");
+                require(waitLists.size() <= MAX_WAIT_LISTS, "waits on more than " + MAX_WAIT_LISTS + " queues");
             }
             case Request.Open _, Request.Resume _, Request.Close _ -> {
                 if (now - secondNanos >= SECOND) {

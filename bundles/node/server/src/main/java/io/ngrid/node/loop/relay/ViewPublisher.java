@@ -26,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends clients the latest view of each object that they follow, when it has changed and their socket has room [K6]. Event loop only. */
 final class ViewPublisher {
-    static final int MAX_PER_CLIENT = 10_000;
+    static final int MAX_PER_CLIENT = ClientLimits.MAX_FOLLOWED_OBJECTS + ClientLimits.MAX_FOLLOWED_LOCKS;
     static final int MAX_TOTAL = 250_000;
+
+    /** What each client may follow even beyond the total, which others have used up. */
+    private static final int RESERVE_PER_CLIENT = 100;
 
     private static final long CATALOG_NANOS = 100_000_000L;
 
@@ -73,7 +76,8 @@ final class ViewPublisher {
                 waiting = new HashSet<>(queue.nodes());
             }
             String first = queue.nodes().getFirst();
-            List<String> known = waiting.contains(client) && !first.equals(client) ? List.of(first, client) : List.of(first);
+            List<String> known =
+                    waiting.contains(client) && !first.equals(client) ? List.of(first, client) : List.of(first);
             return new ObjectView.OfLock(lock.with(new LockQueue(known, queue.reservedUntil())));
         }
     }
@@ -107,7 +111,7 @@ final class ViewPublisher {
     void follow(RelayedClient client, ObjectName object, long index) {
         unfollow(client, object);
         Map<ObjectName, Follower> own = byClient.computeIfAbsent(client, _ -> new LinkedHashMap<>());
-        if (own.size() >= MAX_PER_CLIENT || size >= MAX_TOTAL) {
+        if (own.size() >= MAX_PER_CLIENT || (size >= MAX_TOTAL && own.size() >= RESERVE_PER_CLIENT)) {
             throw new IllegalArgumentException("more open queues, topics, maps and locks than the limit of "
                     + MAX_PER_CLIENT + " for a client, or of " + MAX_TOTAL + " for all clients of a node");
         }
@@ -208,8 +212,7 @@ final class ViewPublisher {
             view = new ObjectView.Absent();
         } else if (object.kind() == ObjectName.Kind.LOCK) {
             LockState lock = state.locks().get(object.name());
-            view = all.viewOf(
-                    lock, Objects.requireNonNull(client.member).node().value());
+            view = all.viewOf(lock, Objects.requireNonNull(client.member).node().value());
             all.latest = new ObjectView.OfLock(lock).equals(all.latest) ? all.latest : null;
         } else {
             ObjectView fresh = ObjectView.of(

@@ -177,7 +177,7 @@ class RelayTest implements Relay.Host, RelaySocket {
 
         call(new Request.Interest("another", false, 1));
 
-        assertThat(closing().reason()).contains("more than 1000 queues");
+        assertThat(closing().reason()).contains("more than 2000 queues");
     }
 
     @Test
