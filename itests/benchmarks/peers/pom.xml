@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Not a module, so that no build downloads these jars. It has no parent, because jetcd needs another Netty than NGrid. -->
+  <!-- Not a module, so that no build downloads these jars. It has no parent, so that NGrid's versions do not apply to them. -->
   <groupId>io.ngrid</groupId>
   <artifactId>ngrid-benchmark-peers</artifactId>
   <version>1</version>
@@ -11,6 +11,25 @@
 
   <name>NGrid :: Integration tests :: Benchmarks :: Peers</name>
   <description>The class path of the other products in itests/bin/bench peers</description>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- A later patch release than jetcd's 4.5.32, which not every mirror of Maven Central has. -->
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc</artifactId>
+        <version>4.5.36</version>
+      </dependency>
+      <dependency>
+        <!-- gRPC needs Netty 4.2, and Vert.x asks for 4.1. Maven would mix their jars. -->
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.2.22.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <!-- ../pom.xml compiles against the same versions of the three products. -->
   <dependencies>
