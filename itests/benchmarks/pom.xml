@@ -57,6 +57,10 @@
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
       <artifactId>ngrid-election</artifactId>
     </dependency>
     <dependency>
@@ -212,6 +216,20 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/classpath</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- ngrid-client and its dependencies. The plugin cannot select the tree of one artifact. -->
+            <id>client-classpath</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>
+                ngrid-client,ngrid-api,ngrid-spi,ngrid-runtime,ngrid-node,kryo,reflectasm,objenesis,minlog,vavr,jackson-core,HdrHistogram,slf4j-api
+              </includeArtifactIds>
+              <outputFile>${project.build.directory}/client-classpath</outputFile>
             </configuration>
           </execution>
         </executions>

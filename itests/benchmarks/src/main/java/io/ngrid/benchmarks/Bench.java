@@ -6,8 +6,10 @@ import io.ngrid.benchmarks.cluster.Pace;
 import io.ngrid.benchmarks.cluster.Selection;
 import io.ngrid.benchmarks.everyday.EverydayBench;
 import io.ngrid.benchmarks.outbox.OutboxBench;
+import io.ngrid.benchmarks.peers.Lineup;
 import io.ngrid.benchmarks.peers.PeersBench;
 import io.ngrid.benchmarks.peers.RatioPlot;
+import io.ngrid.benchmarks.peers.Sizes;
 import io.ngrid.benchmarks.scale.Goal;
 import io.ngrid.benchmarks.scale.ScaleBench;
 import io.ngrid.benchmarks.shaped.ShapedBench;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Bench {
     private static final String USAGE = """
             usage: bench peers [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
-                           [--skip TEXT]... [--etcd FILE]
+                           [--skip TEXT]... [--etcd FILE] [--clients [--on-leader]]
                    bench everyday [--quick] [--only TEXT]... [--round MILLIS] [--rounds N] [--warm-up MILLIS] [--out DIR]
                            [--karaf]
                    bench shaped [--quick] [--only TEXT]... [--skip TEXT]... [--etcd FILE] [--out DIR]
@@ -56,6 +58,9 @@ public final class Bench {
               --rounds N   number of rounds
               --warm-up MILLIS  limit for the warm-up, which ends when the JIT compilers of all systems are idle (default
                            1200000, and 20000 with --quick). For peers, it applies to the maps and again to the queues
+              --clients    compares ngrid-client with the other systems' clients, and with its goals, in 7 rounds. Takes about
+                           ten minutes, because the default of --warm-up is 120000
+              --on-leader  connects NGrid's clients to the leader instead of a follower
               --karaf      also runs the JMS patterns inside Karaf
               --etcd FILE  the binary of etcd (default: on the PATH)
               --kills N    number of times the leader is killed (default 50)
@@ -97,7 +102,7 @@ public final class Bench {
             return;
         }
         if (remaining.remove("peers")) {
-            peers(remaining, only, adjusted.apply(quick ? PeersBench.QUICK : PeersBench.FULL), out, command);
+            peers(remaining, only, quick, adjusted, out, command);
             return;
         }
         if (remaining.remove("shaped")) {
@@ -153,8 +158,20 @@ public final class Bench {
         bench.run(command);
     }
 
-    private static void peers(List<String> remaining, List<String> only, Pace pace, Path out, String command)
+    private static void peers(
+            List<String> remaining,
+            List<String> only,
+            boolean quick,
+            UnaryOperator<Pace> adjusted,
+            Path out,
+            String command)
             throws Exception {
+        Lineup lineup = Lineup.EMBEDDED;
+        if (remaining.remove("--clients")) {
+            lineup = remaining.remove("--on-leader") ? Lineup.CLIENTS_ON_LEADER : Lineup.CLIENTS;
+        }
+        Pace pace = adjusted.apply(quick ? PeersBench.QUICK : lineup.pace());
+        Sizes sizes = quick ? Sizes.QUICK : Sizes.FULL;
         List<String> skip = options(remaining, "--skip");
         String etcd = option(remaining, "--etcd");
         if (!remaining.isEmpty()) {
@@ -162,7 +179,7 @@ public final class Bench {
         }
         PeersBench bench;
         try {
-            bench = new PeersBench(only, skip, pace, etcd == null ? "etcd" : etcd, out);
+            bench = new PeersBench(lineup, only, skip, pace, sizes, etcd == null ? "etcd" : etcd, out);
         } catch (IllegalArgumentException e) {
             throw usageError("bench: " + e.getMessage());
         }

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 /** Three etcd servers with default settings, and a client. */
 public final class EtcdProcesses extends PeerProcesses {
     private final String binary;
+    private final Lineup lineup;
 
-    EtcdProcesses(Path directory, String binary) {
+    EtcdProcesses(Path directory, String binary, Lineup lineup) {
         super(directory);
         this.binary = binary;
+        this.lineup = lineup;
     }
 
     /** Throws an {@link IllegalArgumentException} if the program is missing. */
@@ -40,7 +42,7 @@ public final class EtcdProcesses extends PeerProcesses {
             String name = "etcd-" + number;
             startServer(name, command(binary, number, directory().resolve(name).resolve("data"), client, peer));
         }
-        startApplication("client", EtcdMain.class, join(client));
+        startApplication("client", EtcdMain.class, join(client), lineup.isRemote() ? EtcdMain.ALL : "leader");
     }
 
     /** The command for one server. The functions give each server's URLs for clients and for peers. */

@@ -7,7 +7,6 @@ import io.ngrid.benchmarks.processes.Nodes;
 import io.ngrid.benchmarks.processes.node.Command;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,34 +89,45 @@ public abstract class PeerProcesses extends Nodes {
         startLocal(name, java(name, main, arguments));
     }
 
-    /** Clears the environment, which could name a proxy or override the product's settings. */
     private void startLocal(String name, List<String> command) throws IOException {
+        startProcess(name, local(command), directory().resolve(name));
+    }
+
+    /** Clears the environment, which could name a proxy or override the product's settings. */
+    static ProcessBuilder local(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().retainAll(Set.of("PATH", "LANG", "LC_ALL"));
-        startProcess(name, builder, directory().resolve(name));
+        return builder;
     }
 
     final List<String> java(String name, Class<?> main, String... arguments) throws IOException {
+        return ChildJvm.java(main, localOptions(name, HEAP_MIB), classPath(), arguments)
+                .command();
+    }
+
+    final List<String> localOptions(String name, int heapMib) throws IOException {
         // With this file, the JVM never queries a name server.
         String host = Files.readString(Path.of("/proc/sys/kernel/hostname"));
         Path hosts = Files.writeString(
                 Files.createDirectories(directory()).resolve(name + ".hosts"), "127.0.0.1 localhost " + host);
-        List<String> options = options(name, HEAP_MIB);
+        List<String> options = options(name, heapMib);
         options.addAll(List.of("-Djava.net.preferIPv4Stack=true", "-Djdk.net.hosts.file=" + hosts));
-        return ChildJvm.java(main, options, classPath(), arguments).command();
+        return options;
     }
 
     /** The classes of the benchmarks, and the jars of the other products. */
     public static String classPath() throws IOException {
+        return classPath("");
+    }
+
+    /** The classes of the benchmarks, and those jars of the other products whose names have a prefix. */
+    static String classPath(String prefix) throws IOException {
         if (!Files.exists(JARS)) {
             throw new IllegalStateException(JARS + " is missing; itests/bin/bench peers creates it");
         }
-        Path classes = Path.of(URI.create(PeerProcesses.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString()));
-        return classes + File.pathSeparator + Files.readString(JARS).strip();
+        return Stream.of(Files.readString(JARS).strip().split(File.pathSeparator))
+                .filter(jar -> Path.of(jar).getFileName().toString().startsWith(prefix))
+                .collect(Collectors.joining(File.pathSeparator, classes() + File.pathSeparator, ""));
     }
 
     /** Joins a text for each server with commas. */

@@ -15,33 +15,38 @@ import java.util.Locale;
 
 /** Compares NGrid with etcd, Hazelcast and Kafka in rotating rounds. */
 public final class PeersBench {
-    /** The limit of the warm-up applies to each part. */
-    public static final Pace FULL = new Pace(9, 800, WarmUp.LIMIT_MILLIS);
-
     /** Too short for the JIT compilers on few processors. */
     public static final Pace QUICK = new Pace(3, 400, 20_000);
 
     private static final long WARM_UP_TURN_MILLIS = 1_500;
 
+    private final Lineup lineup;
     private final List<Part> parts;
     private final Pace pace;
+    private final Sizes sizes;
     private final String etcd;
     private final Path out;
     private final Progress progress = new Progress();
-    private final PeersReport report = new PeersReport();
+    private final PeersReport report;
 
     /**
      * Selects the rows and systems that match, and always NGrid.
      *
+     * @param lineup where the applications run
      * @param only substrings of names, or empty for everything
      * @param skip substrings of the names to omit
      * @param pace how long to measure
+     * @param sizes the sizes of the rows that only clients have
      * @param etcd the path of etcd's binary, or its name on the PATH
      * @param out directory for results and temporary node data
      * @throws IllegalArgumentException if a substring matches nothing, or etcd is selected but not installed
      */
-    public PeersBench(List<String> only, List<String> skip, Pace pace, String etcd, Path out) {
-        this.parts = Part.select(only, skip);
+    public PeersBench(
+            Lineup lineup, List<String> only, List<String> skip, Pace pace, Sizes sizes, String etcd, Path out) {
+        this.lineup = lineup;
+        this.parts = Part.select(lineup, only, skip);
+        this.report = new PeersReport(lineup);
+        this.sizes = sizes;
         this.pace = pace;
         this.etcd = etcd;
         this.out = out;
@@ -57,12 +62,10 @@ public final class PeersBench {
      * @throws Exception if a system or a check fails
      */
     public void run(String command) throws Exception {
-        Path data = Files.createDirectories(out).resolve("peers");
+        Path data = Files.createDirectories(out).resolve(lineup.fileName());
         try {
             for (Part part : parts) {
-                try (Systems systems = new Systems(Workspace.empty(data), etcd)) {
-                    measure(part, systems);
-                }
+                measure(part, Workspace.empty(data));
             }
             Workspace.delete(data);
             report.note("All checks have passed");
@@ -74,7 +77,19 @@ public final class PeersBench {
         }
     }
 
-    private void measure(Part part, Systems systems) throws Exception {
+    private void measure(Part part, Path data) throws Exception {
+        switch (part.kind()) {
+            case START -> new FirstResults(data, progress, report).measure(part, pace.rounds(), sizes.backlog());
+            case IDLE -> report.add(IdleClients.measure(data, sizes, progress));
+            case MAP, QUEUE -> {
+                try (Systems systems = new Systems(data, etcd, lineup)) {
+                    measureRates(part, systems);
+                }
+            }
+        }
+    }
+
+    private void measureRates(Part part, Systems systems) throws Exception {
         for (Contender contender : part.contenders()) {
             progress.report("starting " + contender);
             systems.start(contender);
@@ -98,7 +113,7 @@ public final class PeersBench {
             Collections.rotate(order, 1); // a system may leave the disk busy for the next one
         }
         systems.verify();
-        String kind = part.rows().get(0).usesQueue() ? "Queue" : "Map";
+        String kind = part.kind() == Row.Kind.QUEUE ? "Queue" : "Map";
         report.note(kind + " rows: medians of " + pace.rounds() + " x " + pace.roundMillis() + " ms");
     }
 

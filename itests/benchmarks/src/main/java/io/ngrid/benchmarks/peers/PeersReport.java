@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The results of all rounds, as a Markdown table and a plot. */
+/** The results of all rounds, as Markdown tables and a plot. */
 final class PeersReport {
     private enum Figure {
         RATE,
@@ -26,6 +26,12 @@ final class PeersReport {
 
     private final Map<Row, Map<Figure, Rounds<Contender>>> results = new EnumMap<>(Row.class);
     private final StringBuilder notes = new StringBuilder();
+    private final Lineup lineup;
+    private final ClientGoals goals = new ClientGoals();
+
+    PeersReport(Lineup lineup) {
+        this.lineup = lineup;
+    }
 
     void note(String text) {
         notes.append("- ").append(text).append('\n');
@@ -40,16 +46,38 @@ final class PeersReport {
         rounds(row, Figure.COMPILERS).add(contender, sample.total().compilerPercent());
     }
 
+    /** Adds the milliseconds from the start of a JVM to its first result. */
+    void addFirstResults(String backlog, Rounds<Contender> millis) {
+        goals.addFirstResults(backlog, millis);
+    }
+
+    void add(IdleClients idle) {
+        goals.addIdle(idle);
+    }
+
     private Rounds<Contender> rounds(Row row, Figure figure) {
         return results.computeIfAbsent(row, key -> new EnumMap<>(Figure.class))
                 .computeIfAbsent(figure, key -> new Rounds<>());
     }
 
-    /** Prints the table, and writes both files. */
+    /** Prints the tables, and writes the files. */
     void write(String header, Path out) throws IOException {
-        String text = header + "\n\n" + table() + notes;
+        String rates = results.isEmpty() ? "" : table().toString();
+        String text = header + "\n\n" + rates + (lineup.isRemote() ? goals() : "") + notes;
         System.out.print(text);
-        System.out.println("bench: " + Files.writeString(out.resolve("peers.md"), text));
+        System.out.println("bench: " + Files.writeString(out.resolve(lineup.fileName() + ".md"), text));
+        if (!lineup.isRemote()) {
+            plot(out);
+        }
+    }
+
+    private String goals() {
+        results.keySet().forEach(row -> goals.addRates(row, rounds(row, Figure.RATE)));
+        String conditions = "- The rates are without TLS. " + lineup.describeNode() + "\n";
+        return goals + (results.isEmpty() ? "" : conditions);
+    }
+
+    private void plot(Path out) throws IOException {
         Files.deleteIfExists(out.resolve("peers.svg"));
         List<Ratio> ratios = ratios();
         RatioPlot.save(ratios, out.resolve("peers.tsv"));
@@ -80,7 +108,7 @@ final class PeersReport {
                 "system",
                 "a write reaches",
                 "per second",
-                "NGrid / this (range)",
+                lineup.subject() + " / this (range)",
                 "p99 ms",
                 "servers us",
                 "client us",
@@ -95,7 +123,9 @@ final class PeersReport {
                         contender.toString(),
                         contender.durability,
                         median.apply(Figure.RATE),
-                        contender == Contender.NGRID ? "" : rates.ratioWithRange(Contender.NGRID, contender.toString()),
+                        contender == lineup.subject()
+                                ? ""
+                                : rates.ratioWithRange(lineup.subject(), contender.toString()),
                         median.apply(Figure.P99),
                         median.apply(Figure.SERVERS),
                         median.apply(Figure.CLIENT),

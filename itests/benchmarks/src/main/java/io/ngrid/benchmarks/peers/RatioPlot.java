@@ -69,8 +69,8 @@ public final class RatioPlot {
 
         private Kind kind() {
             return switch (system) {
-                case NGRID, JMS, ETCD, KAFKA_SYNCED -> Kind.SYNCED;
-                case HAZELCAST, KAFKA -> Kind.UNSYNCED;
+                case NGRID, CLIENT, JMS, ETCD, KAFKA_SYNCED -> Kind.SYNCED;
+                case HAZELCAST, HAZELCAST_CLIENT, KAFKA -> Kind.UNSYNCED;
                 case KAFKA_SHARED -> Kind.SHARED;
             };
         }

@@ -9,43 +9,41 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The running systems of one {@link Part}. */
 final class Systems implements AutoCloseable {
-    /** How much longer than planned a measurement and its checks may take. */
-    private static final long GRACE_MILLIS = 90_000;
-
     private final Path directory;
     private final String etcd;
+    private final Lineup lineup;
     private final NGridTargets ngrid;
     private final List<Nodes> started = new ArrayList<>();
     private final Map<Contender, Target> targets = new EnumMap<>(Contender.class);
-    private final ExecutorService measurements = Executors.newSingleThreadExecutor();
+    private final Watchdog watchdog;
     private @Nullable Target kafka;
 
-    Systems(Path directory, String etcd) {
+    Systems(Path directory, String etcd, Lineup lineup) {
         this.directory = directory;
         this.etcd = etcd;
-        this.ngrid = new NGridTargets(directory.resolve("ngrid"));
+        this.lineup = lineup;
+        this.ngrid = NGridTargets.plain(directory.resolve("ngrid"));
+        this.watchdog = new Watchdog(directory);
     }
 
     /** Starts a contender. Call it in the order of their declaration, because some share a cluster. */
     void start(Contender contender) throws Exception {
         Target target = switch (contender) {
             case NGRID -> launch(ngrid).embedded();
-            case JMS -> ngrid.startJms();
+            case CLIENT -> launch(ngrid).startClientAt(lineup.node(ngrid));
+            case JMS ->
+                ngrid.startJms(lineup.isRemote() ? ngrid.allFrom(lineup.node(ngrid)) : ngrid.address(ngrid.leader()));
             case ETCD ->
-                launch(new EtcdProcesses(directory.resolve("etcd"), etcd)).target();
+                launch(new EtcdProcesses(directory.resolve("etcd"), etcd, lineup))
+                        .target();
             case HAZELCAST ->
                 launch(new HazelcastProcesses(directory.resolve("hazelcast"))).target();
             case KAFKA, KAFKA_SYNCED, KAFKA_SHARED -> kafka();
+            case HAZELCAST_CLIENT -> throw new IllegalArgumentException(contender + " only runs one-off jobs");
         };
         targets.put(contender, target);
     }
@@ -65,22 +63,17 @@ final class Systems implements AutoCloseable {
 
     Sample measure(Contender contender, Row row, long millis) throws InterruptedException {
         Target target = Objects.requireNonNull(targets.get(contender));
-        Future<Sample> result = measurements.submit(() -> {
+        return watchdog.call("'" + row + "' on " + contender, millis, () -> {
             Sample sample = target.measure(row, contender.queue, millis);
             if (row.usesQueue()) {
-                writeDirtyPages();
+                writeDirtyPages(directory);
             }
             return sample;
         });
-        try {
-            return result.get(millis + GRACE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("'" + row + "' failed on " + contender + "; see " + directory, e);
-        }
     }
 
     /** Keeps the next system from paying for the writes of this one. */
-    private void writeDirtyPages() throws IOException, InterruptedException {
+    static void writeDirtyPages(Path directory) throws IOException, InterruptedException {
         if (new ProcessBuilder("sync", "-f", directory.toString()).start().waitFor() != 0) {
             throw new IOException("sync -f " + directory + " has failed");
         }
@@ -98,7 +91,7 @@ final class Systems implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        measurements.shutdownNow();
+        watchdog.close();
         for (Nodes nodes : started) {
             nodes.close();
         }

@@ -5,6 +5,7 @@ import io.ngrid.benchmarks.cluster.Usage;
 import io.ngrid.benchmarks.processes.node.Command;
 import io.ngrid.benchmarks.processes.node.NodeMain;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,17 +13,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The processes of one system. */
 public abstract class Nodes implements AutoCloseable {
     protected static final int COUNT = 3;
     protected static final int HEAP_MIB = 1_024;
+
+    /** The heap of a one-off job. */
+    public static final int JOB_HEAP_MIB = 32;
+
     protected static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     private final Path directory;
     private final List<ChildJvm> jvms = new ArrayList<>();
-    private @Nullable ChildJvm client;
+    private final List<ChildJvm> clients = new ArrayList<>();
 
     protected Nodes(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -73,13 +77,16 @@ public abstract class Nodes implements AutoCloseable {
     }
 
     /** Starts any client that executes commands, and waits until it is ready. */
-    protected final ChildJvm startClient(ProcessBuilder command) throws IOException {
-        client = new ChildJvm("client", command, directory.resolve("client"));
+    protected final ChildJvm startClient(String name, ProcessBuilder command) throws IOException {
+        ChildJvm client = new ChildJvm(name, command, directory.resolve(name));
+        clients.add(client);
         return client.awaitReady();
     }
 
-    private List<ChildJvm> clientAndNodes() {
-        return Stream.concat(Stream.ofNullable(client), jvms.stream()).toList();
+    /** The directory with the classes of the benchmarks. */
+    protected static Path classes() {
+        return Path.of(URI.create(
+                Nodes.class.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     /** Sends a command to a node, counted from 0. */
@@ -105,6 +112,7 @@ public abstract class Nodes implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        clientAndNodes().forEach(ChildJvm::close);
+        clients.forEach(ChildJvm::close);
+        jvms.forEach(ChildJvm::close);
     }
 }

@@ -5,9 +5,9 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.benchmarks.LoadGenerator;
 import io.ngrid.benchmarks.cluster.CommandLoop;
+import io.ngrid.benchmarks.processes.node.Memory;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Ports;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.HdrHistogram.Histogram;
@@ -48,7 +48,7 @@ public final class ScaleNode {
         return switch (command[0]) {
             case "add" -> add(Integer.parseInt(command[1]), Integer.parseInt(command[2]));
             case "probe" -> probe(Duration.ofMillis(Long.parseLong(command[1])));
-            case "heap" -> heap();
+            case "heap" -> Long.toString(Memory.retainedHeap());
             case "restart" -> restart();
             default -> throw new IllegalArgumentException(command[0]);
         };
@@ -66,12 +66,6 @@ public final class ScaleNode {
                 .run((thread, number) -> goal.offerReceiveAndAck(queue, probes++))
                 .latencies();
         return nanos.getValueAtPercentile(50) + " " + nanos.getValueAtPercentile(99) + " " + nanos.getMaxValue();
-    }
-
-    private static String heap() {
-        ManagementFactory.getMemoryMXBean().gc();
-        return Long.toString(
-                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
     }
 
     private String restart() {

@@ -9,6 +9,7 @@ import io.ngrid.benchmarks.peers.RatioPlot.Ratio;
 import io.ngrid.benchmarks.peers.driver.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,15 @@ class PeersBenchTest {
     @Tag("proof")
     @EnabledOnOs(OS.LINUX)
     void reportsRowsAndSystemsThatAreNotWarm(@TempDir Path directory) throws Exception {
-        new PeersBench(List.of("NGrid"), List.of("1 thread"), new Pace(1, 50, 0), "etcd", directory).run("smoke");
+        new PeersBench(
+                        Lineup.EMBEDDED,
+                        List.of("NGrid"),
+                        List.of("1 thread"),
+                        new Pace(1, 50, 0),
+                        Sizes.QUICK,
+                        "etcd",
+                        directory)
+                .run("smoke");
         assertThat(directory.resolve("peers.md"))
                 .content()
                 .contains(
@@ -48,6 +57,44 @@ class PeersBenchTest {
                         "All checks have passed");
         assertThat(directory.resolve("peers.tsv")).content().hasLineCount(1);
         assertThat(directory.resolve("peers")).doesNotExist();
+    }
+
+    @Test
+    @Tag("proof")
+    @EnabledOnOs(OS.LINUX)
+    void comparesTheClientWithItsGoals(@TempDir Path directory) throws Exception {
+        Sizes sizes = new Sizes(700, 3, Duration.ZERO);
+        new PeersBench(
+                        Lineup.CLIENTS,
+                        List.of("NGrid"),
+                        List.of("1 thread"),
+                        new Pace(1, 50, 0),
+                        sizes,
+                        "etcd",
+                        directory)
+                .run("smoke");
+        assertThat(directory.resolve("clients.md"))
+                .content()
+                .contains(
+                        "| put, 16 threads",
+                        "| first result, empty cluster",
+                        "| first result, backlog of 700",
+                        "| send, 16 threads: per second, against NGrid JMS",
+                        "| 3 idle: KiB of direct memory",
+                        "connected to a follower",
+                        "All checks have passed");
+        assertThat(directory.resolve("clients")).doesNotExist();
+    }
+
+    @Test
+    void selectsOneRowOfTheClient() {
+        assertThat(Part.select(Lineup.CLIENTS, List.of("put, 16", "NGrid client"), List.of()))
+                .containsExactly(new Part(List.of(Row.PUT_16), List.of(Contender.CLIENT)));
+        assertThat(Part.select(Lineup.CLIENTS, List.of("hazelcast"), List.of()))
+                .containsExactly(
+                        new Part(List.of(Row.FIRST_RESULT), List.of(Contender.CLIENT, Contender.HAZELCAST_CLIENT)));
+        assertThatThrownBy(() -> Part.select(Lineup.EMBEDDED, List.of("idle"), List.of()))
+                .hasMessageStartingWith("nothing matches 'idle'");
     }
 
     @Test
@@ -96,12 +143,13 @@ class PeersBenchTest {
 
     @Test
     void selectsOnlyRowsThatNamedSystemsSupport() {
-        assertThat(Part.select(List.of("kafka"), List.of("send", "batches", "with fsync", "share")))
+        assertThat(Part.select(Lineup.EMBEDDED, List.of("kafka"), List.of("send", "batches", "with fsync", "share")))
                 .containsExactly(new Part(List.of(Row.PIPELINE), List.of(Contender.NGRID, Contender.KAFKA)));
-        Part queues = Part.select(List.of("jms", "share"), List.of()).get(0);
+        Part queues =
+                Part.select(Lineup.EMBEDDED, List.of("jms", "share"), List.of()).get(0);
         assertThat(queues.rowsOf(Contender.JMS)).containsExactly(Row.SEND, Row.SEND_16, Row.PIPELINE);
         assertThat(queues.rowsOf(Contender.KAFKA_SHARED)).containsExactly(Row.PIPELINE, Row.BATCH_PIPELINE);
-        assertThatThrownBy(() -> Part.select(List.of("kafka", "lock"), List.of()))
+        assertThatThrownBy(() -> Part.select(Lineup.EMBEDDED, List.of("kafka", "lock"), List.of()))
                 .hasMessage("no selected system supports a selected row");
     }
 }

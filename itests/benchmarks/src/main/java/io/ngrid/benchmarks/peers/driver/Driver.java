@@ -5,6 +5,7 @@ import io.ngrid.benchmarks.processes.node.BatchEndpoint;
 import io.ngrid.benchmarks.processes.node.Endpoint;
 import io.ngrid.benchmarks.processes.node.Ledger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Executes the {@link Step}s in the application's process. */
 final class Driver {
     static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+
+    private static final int FILL_BATCH = 500;
 
     private final Map<String, Endpoint> queues = new HashMap<>();
     private @Nullable Function<Row, Load> gridLoads;
@@ -58,7 +61,18 @@ final class Driver {
                 queue.clear();
                 yield String.valueOf(size);
             }
+            case FILL -> String.valueOf(fill((BatchEndpoint) queue(words[2]), Integer.parseInt(words[3])));
         };
+    }
+
+    private static long fill(BatchEndpoint queue, int elements) throws Exception {
+        queue.clear();
+        byte[] element = new Ledger().create(Ledger.SMALL, 0);
+        for (int missing = elements; missing > 0; missing -= FILL_BATCH) {
+            queue.offerAllAsync(Collections.nCopies(Math.min(missing, FILL_BATCH), element))
+                    .get();
+        }
+        return queue.size().orElseThrow();
     }
 
     private Load create(Row row, String name) {

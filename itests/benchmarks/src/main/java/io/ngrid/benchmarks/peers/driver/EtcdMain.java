@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An application that is connected to etcd's leader. */
+/** An application that is connected to etcd's leader, or to all servers, over which jetcd spreads its calls. */
 public final class EtcdMain implements Grid {
+    /** The argument that makes the client use all servers. */
+    public static final String ALL = "all";
+
     private static final ByteSequence COUNTER = bytes("counter");
     private static final ByteSequence LOCK = bytes("lock");
     private static final Duration LEASE = Duration.ofDays(1);
@@ -39,14 +42,15 @@ public final class EtcdMain implements Grid {
         }
     }
 
-    /** Takes the comma-separated URLs of the servers. */
+    /** Takes the comma-separated URLs of the servers, and {@link #ALL} or any other word. */
     public static void main(String[] arguments) throws Exception {
         CommandLoop loop = new CommandLoop();
         String leader = await("etcd has a leader")
                 .atMost(Driver.START_TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> findLeader(arguments[0].split(",")), Objects::nonNull);
-        Client client = Client.builder().endpoints(leader).build();
+        String endpoints = arguments[1].equals(ALL) ? arguments[0] : leader;
+        Client client = Client.builder().endpoints(endpoints.split(",")).build();
         String version = status(client, leader).getVersion();
         new Driver()
                 .withGrid(new EtcdMain(client))

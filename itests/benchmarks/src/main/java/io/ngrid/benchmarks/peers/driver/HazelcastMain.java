@@ -60,7 +60,7 @@ public final class HazelcastMain implements Grid {
 
     private static Config config(int port, List<String> members) {
         Config config = new Config()
-                .setClusterName("bench")
+                .setClusterName(HazelcastJob.CLUSTER)
                 .setProperty("hazelcast.phone.home.enabled", "false")
                 .setProperty("hazelcast.logging.type", "slf4j")
                 .setProperty("hazelcast.socket.bind.any", "false")

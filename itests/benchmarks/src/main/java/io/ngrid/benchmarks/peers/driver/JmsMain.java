@@ -12,11 +12,10 @@ import jakarta.jms.JMSException;
 public final class JmsMain {
     private JmsMain() {}
 
-    /** Takes the server's port. */
+    /** Takes the comma-separated addresses of the servers. */
     public static void main(String[] arguments) throws Exception {
         CommandLoop loop = new CommandLoop();
-        ConnectionFactory factory =
-                new NGridConnectionFactory("amqp://127.0.0.1:" + arguments[0], NodeMain.GUEST, NodeMain.GUEST);
+        ConnectionFactory factory = new NGridConnectionFactory(arguments[0], NodeMain.GUEST, NodeMain.GUEST);
         new Driver().withQueues(name -> open(factory, name)).serve(loop, words -> "");
     }
 

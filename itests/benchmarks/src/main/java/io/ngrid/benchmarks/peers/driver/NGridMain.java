@@ -2,22 +2,23 @@ package io.ngrid.benchmarks.peers.driver;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedLock;
-import io.ngrid.api.DistributedMap;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.SharedMap;
 import io.ngrid.benchmarks.cluster.CommandLoop;
 import io.ngrid.benchmarks.processes.node.NodeMain;
 import org.jspecify.annotations.Nullable;
 
 /** An NGrid node with default settings, and its application. */
 public final class NGridMain implements Grid {
-    private final DistributedMap<String, byte[]> values;
-    private final DistributedMap<String, String> counters;
+    private final SharedMap<String, byte[]> values;
+    private final SharedMap<String, String> counters;
     private final DistributedLock lock;
 
-    private NGridMain(NGridNode node) {
-        values = node.map("values", Codecs.string(), Codecs.bytes());
-        counters = node.map("counters", Codecs.string(), Codecs.string());
-        lock = node.lock("lock");
+    /** The application, which also runs on a client. */
+    NGridMain(io.ngrid.api.Grid grid) {
+        values = grid.map("values", Codecs.string(), Codecs.bytes());
+        counters = grid.map("counters", Codecs.string(), Codecs.string());
+        lock = grid.lock("lock");
     }
 
     /** Takes the same arguments as {@link NodeMain} for NGrid. */

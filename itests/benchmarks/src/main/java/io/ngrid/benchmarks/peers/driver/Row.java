@@ -15,7 +15,9 @@ public enum Row {
     SEND(Operation.SEND, 1),
     SEND_16(Operation.SEND, 16),
     PIPELINE(Operation.PIPELINE, 1),
-    BATCH_PIPELINE(Operation.PIPELINE, 1);
+    BATCH_PIPELINE(Operation.PIPELINE, 1),
+    FIRST_RESULT(Operation.START, 1),
+    IDLE(Operation.IDLE, 1);
 
     static final int MAX_THREADS = 16;
 
@@ -25,7 +27,17 @@ public enum Row {
         COUNTER,
         LOCK,
         SEND,
-        PIPELINE
+        PIPELINE,
+        START,
+        IDLE
+    }
+
+    /** The rows of one kind share their clusters. The kinds run in this order. */
+    public enum Kind {
+        START,
+        IDLE,
+        MAP,
+        QUEUE
     }
 
     final Operation operation;
@@ -36,9 +48,19 @@ public enum Row {
         this.threads = threads;
     }
 
+    /** The group of rows to which it belongs. */
+    public Kind kind() {
+        return switch (operation) {
+            case GET, PUT, COUNTER, LOCK -> Kind.MAP;
+            case SEND, PIPELINE -> Kind.QUEUE;
+            case START -> Kind.START;
+            case IDLE -> Kind.IDLE;
+        };
+    }
+
     /** Whether it uses a queue rather than a map or a lock. */
     public boolean usesQueue() {
-        return operation == Operation.SEND || isPipeline();
+        return kind() == Kind.QUEUE;
     }
 
     /** Whether a consumer acknowledges the elements while they are sent. */
@@ -50,7 +72,8 @@ public enum Row {
     public String toString() {
         String name = operation.name().toLowerCase(Locale.ROOT);
         return switch (this) {
-            case PIPELINE -> name;
+            case PIPELINE, IDLE -> name;
+            case FIRST_RESULT -> "first result";
             case BATCH_PIPELINE -> name + ", batches";
             default -> name + ", " + threads + (threads == 1 ? " thread" : " threads");
         };

@@ -9,5 +9,7 @@ public enum Step {
     /** Ends the load, and fails if its results are wrong. */
     CHECK,
     /** Empties the queue, and replies with the number of elements that were not acknowledged. */
-    DISCARD
+    DISCARD,
+    /** Not part of a measurement: adds a backlog, and replies with the queue's size. Takes a number of elements instead of the milliseconds. */
+    FILL
 }

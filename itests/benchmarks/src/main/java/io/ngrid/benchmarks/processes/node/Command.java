@@ -22,6 +22,10 @@ public enum Command {
     AWAIT_STAMPED,
     /** NGrid: starts an AMQP server, and replies with its port. */
     SERVE_AMQP,
+    /** NGrid: replies with the number of connections to its AMQP server. */
+    CONNECTIONS,
+    /** NGrid: collects the garbage, and replies with its {@link Memory}. */
+    MEMORY,
     /** Artemis: replies whether the backup is in sync. */
     REPLICATED,
     /** Artemis and ActiveMQ: replies with the server's version. */

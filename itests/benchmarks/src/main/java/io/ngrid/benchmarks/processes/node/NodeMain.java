@@ -1,15 +1,20 @@
 package io.ngrid.benchmarks.processes.node;
 
 import io.ngrid.amqp.AmqpConfig;
+import io.ngrid.amqp.AmqpServer;
 import io.ngrid.amqp.Authenticator;
 import io.ngrid.amqp.server.AmqpServers;
 import io.ngrid.api.Codecs;
+import io.ngrid.api.Grid;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.benchmarks.cluster.CommandLoop;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.admin.NodeAdmin;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.apache.activemq.ActiveMQConnectionMetaData;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.broker.BrokerService;
@@ -18,6 +23,9 @@ import org.apache.activemq.broker.BrokerService;
 public final class NodeMain {
     /** The user and password of JMS clients. */
     public static final String GUEST = "guest";
+
+    /** The system property that turns on TLS for the AMQP server. It names the directory of a generated certificate. */
+    public static final String TLS = "bench.tls";
 
     private NodeMain() {}
 
@@ -52,16 +60,21 @@ public final class NodeMain {
     }
 
     /** Opens a queue of bytes. */
-    public static Endpoint endpoint(NGridNode node, String name) {
-        return new NGridEndpoint(node.queue(name, Codecs.bytes()));
+    public static Endpoint endpoint(Grid grid, String name) {
+        return new NGridEndpoint(grid.queue(name, Codecs.bytes()));
     }
 
     /** Executes {@link Command}s on an NGrid node. */
     public static CommandLoop.Handler commands(NGridNode node) {
         NodeMonitor monitor = new NodeMonitor((NodeAdmin) node);
         Stamps stamps = new Stamps(node);
+        List<AmqpServer> servers = new ArrayList<>();
         return new Commands(name -> endpoint(node, name), command -> switch (command) {
-            case SERVE_AMQP -> String.valueOf(serveAmqp(node));
+            case SERVE_AMQP -> {
+                servers.add(startAmqp(node));
+                yield String.valueOf(servers.getLast().port());
+            }
+            case CONNECTIONS -> String.valueOf(servers.getLast().connections().size());
             case START_WORKER, START_LISTENER, STOP_RECEIVER, OFFER_STAMPED, PUT_STAMPED, AWAIT_STAMPED ->
                 stamps.execute(command);
             default -> monitor.apply(command);
@@ -70,11 +83,16 @@ public final class NodeMain {
 
     /** Starts an AMQP server on loopback, and returns its port. */
     public static int serveAmqp(NGridNode node) {
-        AmqpConfig config = AmqpConfig.builder()
-                .port(0)
-                .authenticator(Authenticator.of(GUEST, GUEST, "admin"))
-                .build();
-        return AmqpServers.start(node, config).port();
+        return startAmqp(node).port();
+    }
+
+    private static AmqpServer startAmqp(NGridNode node) {
+        AmqpConfig.Builder config = AmqpConfig.builder().port(0).authenticator(Authenticator.of(GUEST, GUEST, "admin"));
+        String tls = System.getProperty(TLS);
+        if (tls != null) {
+            config.settings(Map.of("tls.certificate", tls + "/certificate.pem", "tls.key", tls + "/key.pem"));
+        }
+        return AmqpServers.start(node, config.build());
     }
 
     private static Commands artemis(String[] arguments) throws Exception {

@@ -21,6 +21,7 @@ public final class NodeMonitor implements Function<Command, String> {
                 status.reason().isEmpty() ? String.valueOf(status.leader()) : status.state() + ": " + status.reason();
             case STATE -> status.applied().index() + " " + status.applied().hash();
             case LOG_COUNTS -> LogCounts.of(node).toString();
+            case MEMORY -> Memory.measure().toString();
             default -> throw new IllegalArgumentException("NGrid does not answer " + command);
         };
     }
