@@ -111,7 +111,7 @@ class FilterIndexTest {
         }
         UUID unmatched = selector(random).selectorDigest().orElseThrow();
         QueueAction.OfferWith offer = new QueueAction.OfferWith(
-                topic, Slice.of(Envelope.wrap(new byte[1], options)), null, 0, false, Set.of(unmatched));
+                topic, Slice.of(Envelope.wrap(new byte[1], options)), null, 0, false, Set.of(unmatched), false);
         List<ReadOnlyQueue> before = grid.state.subscriptionsOf(topic);
         List<String> expected = before.stream()
                 .filter(queue -> {

@@ -54,6 +54,11 @@ final class RelayLink {
     private final Backoff pauses = new Backoff(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
     private final Map<String, Failure> failures = new LinkedHashMap<>();
 
+    
+    /** The time for the TCP and TLS handshakes. It grows until a server has answered, because a new JVM with little processor time is slow itself. */
+    private long greetingNanos = PATIENCE_NANOS;
+
+    private boolean hasReached;
     private @Nullable Attempt current;
     private int position;
     private long connections;
@@ -159,8 +164,8 @@ final class RelayLink {
 
         Attempt(long now) {
             startNanos = now;
-            silenceEnds = now + PATIENCE_NANOS;
-            connection = dialer.dial(address(), this);
+            silenceEnds = now + (hasReached ? PATIENCE_NANOS : greetingNanos);
+ connection = dialer.dial(address(), this);
         }
 
         private void onLoop(Runnable event) {
@@ -173,7 +178,10 @@ final class RelayLink {
 
         @Override
         public void reached() {
-            onLoop(() -> silenceEnds = clock.getAsLong() + LOGIN_NANOS);
+            onLoop(() -> {
+ hasReached = true;
+ silenceEnds = clock.getAsLong() + LOGIN_NANOS;
+ });
         }
 
         @Override
@@ -240,7 +248,8 @@ final class RelayLink {
 
         void tick(long now) {
             if (silenceEnds - now <= 0) {
-                fail(this, accepted ? "it has stopped answering" : "it has not answered in time", false);
+                greetingNanos = Math.min(LOGIN_NANOS, 2 * greetingNanos);
+ fail(this, accepted ? "it has stopped answering" : "it has not answered in time", false);
             } else if (outage != null && outageEnds - now <= 0) {
                 fail(this, outage, false);
             } else if (accepted && pingNanos - now <= 0) {

@@ -43,6 +43,11 @@ final class ClientRoutes implements LeaderRequests.Out {
         /** The operations that have arrived. */
         long received;
 
+        /** The last report to the relay. */
+        long reportedFinished;
+
+        long reportedBytes;
+
         /** The size of the responses that the socket has not taken. */
         long unsent;
 
@@ -292,10 +297,13 @@ final class ClientRoutes implements LeaderRequests.Out {
     void reportProgress() {
         for (Route route : progressed) {
             RequestLimiter.Usage held = limiter.usageOf(route.client);
-            send(
-                    route,
-                    new RelayMessage.Progress(
-                            route.key.route, Math.max(0, route.received - held.operations), held.bytes));
+            long finished = Math.max(0, route.received - held.operations);
+            // Otherwise the relay's own count is right, and a single call would cost an extra message before its commit.
+            if (finished != route.reportedFinished || route.reportedBytes != 0) {
+                route.reportedFinished = finished;
+                route.reportedBytes = held.bytes;
+                send(route, new RelayMessage.Progress(route.key.route, finished, held.bytes));
+            }
         }
         progressed.clear();
     }
