@@ -1,16 +1,16 @@
 package com.example;
 
-import io.ngrid.api.DistributedMap;
 import io.ngrid.api.QueueListener;
+import io.ngrid.api.SharedMap;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 
 @Component
 public class OrderWorker implements QueueListener<Order> {
-    private final DistributedMap<String, Long> prices;
+    private final SharedMap<String, Long> prices;
     private final JdbcTemplate database;
 
-    OrderWorker(DistributedMap<String, Long> prices, JdbcTemplate database) {
+    OrderWorker(SharedMap<String, Long> prices, JdbcTemplate database) {
         this.prices = prices;
         this.database = database;
     }

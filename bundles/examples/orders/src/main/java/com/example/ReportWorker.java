@@ -1,8 +1,8 @@
 package com.example;
 
 import io.ngrid.api.DistributedLock;
+import io.ngrid.api.Grid;
 import io.ngrid.api.HeldLock;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -13,8 +13,8 @@ public class ReportWorker implements QueueListener<String> {
     private final DistributedLock lock;
     private final JdbcTemplate database;
 
-    ReportWorker(NGridNode node, JdbcTemplate database) {
-        this.lock = node.lock("sales-report");
+    ReportWorker(Grid grid, JdbcTemplate database) {
+        this.lock = grid.lock("sales-report");
         this.database = database;
     }
 

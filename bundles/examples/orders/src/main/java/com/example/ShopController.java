@@ -1,6 +1,6 @@
 package com.example;
 
-import io.ngrid.api.DistributedMap;
+import io.ngrid.api.SharedMap;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -11,10 +11,10 @@ import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 public class ShopController {
-    private final DistributedMap<String, Long> prices;
+    private final SharedMap<String, Long> prices;
     private final JdbcTemplate database;
 
-    ShopController(DistributedMap<String, Long> prices, JdbcTemplate database) {
+    ShopController(SharedMap<String, Long> prices, JdbcTemplate database) {
         this.prices = prices;
         this.database = database;
     }
