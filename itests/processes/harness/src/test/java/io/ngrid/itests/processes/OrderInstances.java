@@ -23,7 +23,7 @@ import javax.management.remote.JMXConnectorFactory;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Three processes of the example in bundles/examples/orders, which form one cluster. They are numbered from 0. */
+/** Processes of the example in bundles/examples/orders: three nodes of one cluster, or clients of another. They are numbered from 0. */
 final class OrderInstances implements AutoCloseable {
     static final Path JAR = Path.of("../../../bundles/examples/orders/target/orders.jar")
             .toAbsolutePath()
@@ -35,14 +35,21 @@ final class OrderInstances implements AutoCloseable {
     private final Path directory;
     private final List<String> properties;
     private final int[] grid = Ports.free(3);
-    private final int[] http = Ports.free(3);
+    private final int[] http;
     private final int[] jmx = Ports.free(3);
-    private final Process[] instances = new Process[3];
+    private final Process[] instances;
     private final List<Process> processes = new CopyOnWriteArrayList<>();
 
     /** @param properties arguments for each instance, which must name the database */
     OrderInstances(Path directory, String... properties) {
+        this(directory, 3, properties);
+    }
+
+    /** @param count the number of instances, which can exceed three only if they are {@linkplain #startClient clients} */
+    OrderInstances(Path directory, int count, String... properties) {
         this.directory = directory;
+        this.http = Ports.free(count);
+        this.instances = new Process[count];
         this.properties = List.of(properties);
     }
 
@@ -83,6 +90,25 @@ final class OrderInstances implements AutoCloseable {
         instances[instance] = java("" + instance, arguments);
     }
 
+    /** Starts an instance with the profile {@code client}. The properties must include those of {@code ngrid.client}. */
+    void startClient(int instance) throws IOException {
+        List<String> arguments = new ArrayList<>();
+        // If the first instance is stopped, it leaves an archive of its classes, which shortens the later starts.
+        if (instance == 0) {
+            arguments.addAll(List.of("-XX:ArchiveClassesAtExit=classes.jsa", "-Xlog:cds=off"));
+        } else if (!instances[0].isAlive()) {
+            arguments.add("-XX:SharedArchiveFile=classes.jsa");
+        }
+        arguments.addAll(List.of(
+                "-jar",
+                JAR.toString(),
+                "--spring.profiles.active=client",
+                "--server.port=" + http[instance],
+                "--ngrid.worker.orderWorker.lease=10s"));
+        arguments.addAll(properties);
+        instances[instance] = java("" + instance, arguments);
+    }
+
     /** Starts a JVM that ends with the instances, and writes its output to {@code NAME.log}. */
     Process java(String name, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
@@ -106,6 +132,12 @@ final class OrderInstances implements AutoCloseable {
     /** Sends SIGKILL, and waits for the end of the process. */
     void kill(int instance) {
         instances[instance].destroyForcibly().onExit().join();
+    }
+
+    /** Sends SIGTERM, and waits for the end of the process. */
+    void stop(int instance) {
+        instances[instance].destroy();
+        await().alias("instance " + instance + " has stopped").until(() -> !instances[instance].isAlive());
     }
 
     void awaitReady(int instance) {
