@@ -123,6 +123,10 @@ class SpringBootClientsIT {
         List.copyOf(serving).forEach(this::end);
         await().untilAsserted(() -> assertThat(nodes.connections()).isEmpty());
         assertThatAllInstancesTookPart();
+        assertThat(events())
+                .as("docs/operate/audit.md: the queues that clients create are recorded with the login name")
+                .extracting(EventInfo::user, EventInfo::channel, EventInfo::action, EventInfo::target)
+                .contains(tuple(USER, "AMQP", "queue-create", "orders"));
     }
 
     private void operatorsSeeAndCloseClients() throws Exception {
