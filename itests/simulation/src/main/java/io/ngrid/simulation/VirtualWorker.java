@@ -50,7 +50,12 @@ final class VirtualWorker {
     private boolean isTerminated;
 
     VirtualWorker(
-            WorkerWorkload workload, SimulatedNode node, GridClient client, String queue, WorkerProfile profile, SplittableRandom random) {
+            WorkerWorkload workload,
+            SimulatedNode node,
+            GridClient client,
+            String queue,
+            WorkerProfile profile,
+            SplittableRandom random) {
         this.workload = workload;
         this.cluster = workload.cluster();
         this.node = node;

@@ -28,7 +28,9 @@ class ClientSimulationTest {
     @Tag("proof")
     void workersOnClientsPass() {
         LongStream.rangeClosed(FIRST + 1, FIRST + 24)
-                .forEach(seed -> assertThat(new WorkerRun().apply(seed)).as("seed %d", seed).isEmpty());
+                .forEach(seed -> assertThat(new WorkerRun().apply(seed))
+                        .as("seed %d", seed)
+                        .isEmpty());
     }
 
     @Test

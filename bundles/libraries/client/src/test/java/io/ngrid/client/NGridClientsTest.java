@@ -26,6 +26,7 @@ import io.ngrid.api.SharedMap;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.remote.RemoteGrid;
 import io.ngrid.node.rpc.ClientLimits;
+import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.testkit.TestCluster;
 import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.tls.CertificateAuthority;
@@ -294,6 +295,27 @@ class NGridClientsTest {
             assertDenied(() -> grid.queue("news.audit", Codecs.string()).poll(), "consume for news:");
             assertDenied(() -> grid.queue("news.failed", Codecs.string()).poll(), "consume for pay:");
         }
+    }
+
+    @Test
+    void auditTrailNamesTheUserWhoCreatesAnObjectButNotThoseWhoOpenIt() {
+        try (AmqpServer server = serve(Map.of())) {
+            for (int client = 0; client < 2; client++) {
+                try (NGridClient grid = connect(server, "admin")) {
+                    grid.queue("audited-queue", Codecs.string()).offer("a");
+                    grid.topic("audited-topic", Codecs.string()).publish("a");
+                    grid.map("audited-map", Codecs.string(), Codecs.string()).put("a", "b");
+                }
+            }
+        }
+
+        assertThat(((NodeAdmin) node()).events())
+                .filteredOn(event -> event.target().startsWith("audited-"))
+                .extracting(event -> event.user() + " " + event.action() + " " + event.target())
+                .containsExactlyInAnyOrder(
+                        "admin queue-create audited-queue",
+                        "admin topic-create audited-topic",
+                        "admin map-create audited-map");
     }
 
     @Test

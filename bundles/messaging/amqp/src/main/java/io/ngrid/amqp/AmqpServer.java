@@ -22,7 +22,7 @@ public interface AmqpServer extends ClientGateway, AutoCloseable {
 
     /**
      * Stops using a node, if it is the current one. Connections wait for the next node, at most for
-     * {@link AmqpConfig#outageTimeout()} unless they use a {@link LocalLogin}.
+     * {@code outage.timeout} unless they use a {@link LocalLogin}.
      */
     void unbind(NGridNode node);
 

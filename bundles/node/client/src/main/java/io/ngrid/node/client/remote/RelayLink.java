@@ -54,7 +54,6 @@ final class RelayLink {
     private final Backoff pauses = new Backoff(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
     private final Map<String, Failure> failures = new LinkedHashMap<>();
 
-    
     /** The time for the TCP and TLS handshakes. It grows until a server has answered, because a new JVM with little processor time is slow itself. */
     private long greetingNanos = PATIENCE_NANOS;
 
@@ -165,7 +164,7 @@ final class RelayLink {
         Attempt(long now) {
             startNanos = now;
             silenceEnds = now + (hasReached ? PATIENCE_NANOS : greetingNanos);
- connection = dialer.dial(address(), this);
+            connection = dialer.dial(address(), this);
         }
 
         private void onLoop(Runnable event) {
@@ -179,9 +178,9 @@ final class RelayLink {
         @Override
         public void reached() {
             onLoop(() -> {
- hasReached = true;
- silenceEnds = clock.getAsLong() + LOGIN_NANOS;
- });
+                hasReached = true;
+                silenceEnds = clock.getAsLong() + LOGIN_NANOS;
+            });
         }
 
         @Override
@@ -249,7 +248,7 @@ final class RelayLink {
         void tick(long now) {
             if (silenceEnds - now <= 0) {
                 greetingNanos = Math.min(LOGIN_NANOS, 2 * greetingNanos);
- fail(this, accepted ? "it has stopped answering" : "it has not answered in time", false);
+                fail(this, accepted ? "it has stopped answering" : "it has not answered in time", false);
             } else if (outage != null && outageEnds - now <= 0) {
                 fail(this, outage, false);
             } else if (accepted && pingNanos - now <= 0) {

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.relay;
 
+import io.ngrid.api.Names;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
@@ -16,6 +17,7 @@ import io.ngrid.node.command.Result;
 import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.rpc.Request;
 import io.ngrid.node.rpc.Response;
+import io.ngrid.node.state.CatalogView;
 import io.ngrid.spi.view.Actor;
 import io.ngrid.spi.view.Audit;
 import java.util.LinkedHashMap;
@@ -38,22 +40,21 @@ final class AuditedCalls {
         this.sink = sink;
     }
 
-    void forwarded(Request request) {
+    void forwarded(Request request, CatalogView catalog) {
         if (request instanceof Request.Write write) {
-            add(write.session(), write.sequence(), write.action());
+            add(write.session(), write.sequence(), callOf(write.action(), catalog));
         } else if (request instanceof Request.Batch(Command.Batch batch, byte[] _)) {
             long sequence = batch.first();
             for (Command.Step step : batch.steps()) {
                 if (step instanceof Command.Single(Action action)) {
-                    add(batch.session(), sequence, action);
+                    add(batch.session(), sequence, callOf(action, catalog));
                 }
                 sequence += step.count();
             }
         }
     }
 
-    private void add(UUID session, long sequence, Action action) {
-        Call call = callOf(action);
+    private void add(UUID session, long sequence, @Nullable Call call) {
         if (call != null) {
             if (pending.size() >= Request.MAX_WRITES_IN_FLIGHT) {
                 abandon();
@@ -63,7 +64,7 @@ final class AuditedCalls {
     }
 
     /** The names are those that the same calls have on a node. */
-    private static @Nullable Call callOf(Action action) {
+    private static @Nullable Call callOf(Action action, CatalogView catalog) {
         return switch (action) {
             case QueueAction.Clear(String queue) -> new Call("queue-purge", queue);
             case QueueAction.Move move -> new Call("queue-redrive", move.to());
@@ -71,6 +72,11 @@ final class AuditedCalls {
             case DeliveryAction.Redrive redrive -> new Call("queue-redrive", redrive.queue());
             case DeliveryAction.RedrivePage redrive -> new Call("queue-redrive", redrive.queue());
             case ElementAction element -> callOf(element);
+            case CatalogAction.CreateQueue create -> creation(create.settings().name(), catalog);
+            case CatalogAction.DefineQueue define -> creation(define.settings().name(), catalog);
+            case CatalogAction.CreateMap create
+            when catalog.map(create.settings().name()) == null ->
+                new Call("map-create", create.settings().name());
             case QueueAction _,
                     MapAction _,
                     DeliveryAction _,
@@ -97,6 +103,13 @@ final class AuditedCalls {
                     ElementAction.ReturnPolled _,
                     ElementAction.ReturnRest _ -> null;
         };
+    }
+
+    /** Every handle opens its queue with a creation, so only that of a missing queue is recorded. */
+    private static @Nullable Call creation(String name, CatalogView catalog) {
+        return catalog.queue(name) != null
+                ? null
+                : new Call(Names.isTopic(name) ? "topic-create" : "queue-create", Names.unqualified(name));
     }
 
     private static Call onElement(String action, String queue, long sequence) {

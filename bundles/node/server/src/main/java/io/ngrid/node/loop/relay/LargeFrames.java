@@ -37,7 +37,7 @@ final class LargeFrames {
     private final LongSupplier clock;
     private final Map<RelayedClient, Frame> frames = new LinkedHashMap<>();
     private final Set<RelayedClient> paused = new LinkedHashSet<>();
-    
+
     /** The users that have had their turn in the current round. */
     private final Set<String> served = new HashSet<>();
 
@@ -115,7 +115,10 @@ final class LargeFrames {
         if (paused.stream().allMatch(each -> served.contains(each.user))) {
             served.clear();
         }
-        RelayedClient next = paused.stream().filter(each -> !served.contains(each.user)).findFirst().orElseThrow();
+        RelayedClient next = paused.stream()
+                .filter(each -> !served.contains(each.user))
+                .findFirst()
+                .orElseThrow();
         served.add(next.user);
         finishing = next;
         paused.remove(next);

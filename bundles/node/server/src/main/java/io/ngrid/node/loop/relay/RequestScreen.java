@@ -94,7 +94,7 @@ final class RequestScreen {
         long copies = 0;
         boolean unchanged = forwarded.size() == received.size();
         for (int i = 0; i < forwarded.size(); i++) {
-            audited.forwarded(forwarded.get(i));
+            audited.forwarded(forwarded.get(i), state);
             used.forwarded(forwarded.get(i), state);
             operations += forwarded.get(i).operations();
             copies += state.hasSubscriptions() ? copies(forwarded.get(i), state) : 0;

@@ -70,6 +70,14 @@ class QueueMemoryTest {
                         HOUR,
                         FeatureLevel.LATEST)),
         IN_FLIGHT(8, (queue, item, random) -> queue.append(1).taken(1L + item, lease(item))),
+        DELAYED_JOBS(
+                60,
+                (queue, item, random) -> KeyOrder.insertNew(
+                        queue.skip(1),
+                        queue.tail(),
+                        DeliveryRecord.delayed(Deadlines.roundUp(random.nextLong(24 * HOUR)))
+                                .with(ElementOptions.NONE.withJob(new UUID(random.nextLong(), random.nextLong()))),
+                        FeatureLevel.LATEST)),
         FEW_ORDERING_KEYS(18, (queue, item, random) -> ordered(queue, random.nextInt(100))),
         DISTINCT_ORDERING_KEYS(28, (queue, item, random) -> ordered(queue, item)),
         KEYS_OF_A_FAIR_QUEUE(150, (queue, item, random) -> ordered(queue, item)),
