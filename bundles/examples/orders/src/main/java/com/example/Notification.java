@@ -1,0 +1,3 @@
+package com.example;
+
+public record Notification(long order, String status) {}
