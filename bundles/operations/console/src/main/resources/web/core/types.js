@@ -64,7 +64,7 @@
 
 /**
  * @typedef {{sequence: number, state: "READY" | "DELAYED" | "IN_FLIGHT" | "DEAD", attempts: number, ageMillis: number,
- *   remainingMillis: number, node: string, reason: string, content: Content, orderingKey: string,
+ *   remainingMillis: number, node: string, reason: string, content: Content, orderingKey: string, jobId: string,
  *   headers: Record<string, string>, priority: number, ttlMillis: number, blockedBy: number, holder: string,
  *   heldMillis: number, messageType: string, propertyTypes: Record<string, string>}} QueueElement
  */

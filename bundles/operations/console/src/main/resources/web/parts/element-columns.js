@@ -58,10 +58,11 @@ export function elementColumns(group, elements) {
   /** @type {(Column<QueueElement> | false)[]} */
   const all = [
     column("Sequence", "tight", ({ sequence }) => elementLink(sequence)),
-    column("Content", "fill", ({ sequence, state, content, reason, orderingKey, headers }) => [
+    column("Content", "fill", ({ sequence, state, content, reason, orderingKey, jobId, headers }) => [
       h("a.clip.mono", { href: linkHere({ element: sequence }), tabindex: -1 }, content.text || faint("empty")),
       reason && h("span.clip.small.cause", null, state !== "DEAD" && "Last error: ", reason),
       orderingKey && h("span.clip.small.muted", null, `Ordering key: ${exact(orderingKey)}`),
+      jobId && h("span.clip.small.muted", null, `Job ID: ${exact(jobId)}`),
       Object.keys(headers).length > 0 && h("span.clip.small.muted", null, `Headers: ${headerList(headers)}`),
     ]),
     elements.some(({ messageType }) => messageType) && column("Type", "secondary", ({ messageType }) => messageType),

@@ -20,6 +20,20 @@ export const OFFER_FIELDS = [
 ];
 
 /**
+ * The further fields of an offer. A publication cannot have a job ID.
+ * @type {Field[]}
+ */
+export const JOB_FIELDS = [
+  { name: "job.id", label: "Job ID" },
+  {
+    name: "job.mode",
+    label: "If that job is waiting",
+    options: ["", "replace"],
+    optionLabel: (mode) => (mode ? "Replace it" : "Keep it, and add nothing"),
+  },
+];
+
+/**
  * Converts that form to the parameters of its route.
  * @param {Record<string, string>} values
  */

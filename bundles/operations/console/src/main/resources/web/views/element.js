@@ -12,6 +12,7 @@ import { DEFAULT_PRIORITY } from "../parts/offer.js";
 import { stackTraceViewer } from "../parts/stack-trace.js";
 import { facts } from "../parts/widgets.js";
 import { elementActions } from "./element-actions.js";
+import { cancelJobButton } from "./jobs.js";
 
 /** @import {Child} from "../core/dom.js" */
 /** @import {Context, QueueElement} from "../core/types.js" */
@@ -41,7 +42,12 @@ export function elementPanel(context) {
           h("div.stack.headers", null, h("h3", null, "Headers"), facts(typedHeaders(element))),
         content(),
         stackTrace(),
-        h("div.row", null, elementActions(context, [element], panel.close)),
+        h(
+          "div.row",
+          null,
+          elementActions(context, [element], panel.close),
+          cancelJobButton(context, element, panel.close),
+        ),
       ]),
     );
   }
@@ -85,6 +91,7 @@ function describe(element) {
     ["Priority", element.priority !== DEFAULT_PRIORITY && String(element.priority)],
     ["Time to live", element.ttlMillis >= 0 && duration(element.ttlMillis)],
     ["Ordering key", exact(orderingKey)],
+    ["Job ID", exact(element.jobId)],
     [state === "IN_FLIGHT" ? "Held by" : "Last held by", holder ? `${holder} on ${node}` : node],
     ["Held for", heldMillis >= 0 && duration(heldMillis)],
   ];

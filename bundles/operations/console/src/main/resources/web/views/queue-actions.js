@@ -1,11 +1,11 @@
 import { post } from "../core/api.js";
-import { heldRemark, plural } from "../core/format.js";
+import { heldRemark, plural, sentence } from "../core/format.js";
 import { displayName } from "../core/names.js";
-import { ask, confirmation, perform } from "../parts/dialogs.js";
-import { DUPLICATE, OFFER_FIELDS, offerParameters } from "../parts/offer.js";
+import { ask, confirmation, perform, showNotice } from "../parts/dialogs.js";
+import { DUPLICATE, JOB_FIELDS, OFFER_FIELDS, offerParameters } from "../parts/offer.js";
 import { sizeOf } from "../parts/queue-columns.js";
 import { deleteButton, TEXT_CODECS } from "../parts/settings.js";
-import { button } from "../parts/widgets.js";
+import { button, notice } from "../parts/widgets.js";
 
 /** @import {Context, Queue} from "../core/types.js" */
 
@@ -34,11 +34,12 @@ function offer(context) {
   ask(context, {
     title: `Offer an element to ${displayName(context.name)}`,
     text: "Consumers receive it like any other element.",
-    fields: OFFER_FIELDS,
+    fields: [...OFFER_FIELDS, ...JOB_FIELDS],
     confirm: "Offer",
     async run(values) {
       const { result, sequence } = await post("queue/offer", { ...offerParameters(values), queue: context.name });
       if (result === "duplicate") return sequence > 0 ? `${DUPLICATE} It belongs to element ${sequence}.` : DUPLICATE;
+      if (result === "kept") return `Nothing was added: element ${sequence} has this job ID, and was kept.`;
       return `Offered ${sequence > 0 ? `element ${sequence}` : "an element"} to ${displayName(context.name)}.`;
     },
   });
@@ -102,9 +103,14 @@ export function redrive(context, dead) {
     text: `This returns ${plural(dead, "dead letter")} to the queue. If the cause is not fixed, they will fail again.`,
     fields: [{ name: "max", label: "At most", value: String(dead), placeholder: "all" }],
     confirm: "Retry",
-    run: ({ max }) =>
-      post("queue/redrive", { queue: context.name, max: max.trim() || undefined }).then(
-        ({ count }) => `Requeued ${plural(count, "dead letter")}.`,
-      ),
+    async run({ max }) {
+      const { result, count, remaining } = await post("queue/redrive", {
+        queue: context.name,
+        max: max.trim() || undefined,
+      });
+      if (remaining === 0 || (count > 0 && count === Number(max))) return `Requeued ${plural(count, "dead letter")}.`;
+      showNotice("Some dead letters remain", notice("warn", sentence(result)));
+      return "";
+    },
   });
 }

@@ -63,12 +63,13 @@ export function changeResult({ status, change, running, error }) {
   const place = change.target
     ? `from ${displayName(query.queue)} to ${displayName(change.target)}`
     : `in ${displayName(query.queue)}`;
+  const conflict = change.action === "DELETE" ? "" : ", or whose job ID was taken or cancelled";
   const unknown = running && error;
   return notice(
     phase === "FAILED" || unknown ? "bad" : changed === matches && !truncated ? "good" : "warn",
     [
       `${DONE[change.action]} ${count(changed)} of ${plural(matches, "element")} ${place}.`,
-      skipped > 0 && `Skipped ${count(skipped)} that had changed state or no longer existed.`,
+      skipped > 0 && `Skipped ${count(skipped)} that had changed state or no longer existed${conflict}.`,
       unknown && `The result for the remaining ${count(rest)} is unknown. ${sentence(error.message)}`,
       message && sentence(message),
     ]

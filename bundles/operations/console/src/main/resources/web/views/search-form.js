@@ -5,7 +5,7 @@ import { button } from "../parts/widgets.js";
 
 /** @type {Record<"fields" | "states", Record<string, string>>} */
 const CHOICES = {
-  fields: { CONTENT: "Content", HEADER: "Headers", KEY: "Ordering key", REASON: "Reason" },
+  fields: { CONTENT: "Content", HEADER: "Headers", KEY: "Ordering key", JOB: "Job ID", REASON: "Reason" },
   states: { READY: "Ready", SCHEDULED: "Delayed", BLOCKED: "Blocked", IN_FLIGHT: "In flight", DEAD: "Dead" },
 };
 
@@ -24,8 +24,11 @@ export function searchConditions() {
 /** A link to a search that groups all dead letters by cause. */
 export const causesLink = () => linkHere({ search: "", states: "DEAD", from: undefined });
 
-/** @param {() => void} repeat runs the search in the address again */
-export function searchForm(repeat) {
+/**
+ * @param {() => void} repeat runs the search in the address again
+ * @param {() => void} findJob
+ */
+export function searchForm(repeat, findJob) {
   const text = parameter("search");
   const cause = parameter("cause");
   const list = () => go(link("queues", page().name, { state: parameter("state") }));
@@ -49,12 +52,13 @@ export function searchForm(repeat) {
         type: "search",
         "aria-label": "Search text",
         "aria-keyshortcuts": "/",
-        placeholder: "Text in content, header, key or reason",
+        placeholder: "Text in content, header, key, job ID or reason",
         autocomplete: "off",
         spellcheck: "false",
         value: text,
       }),
       h("button.button", null, "Search"),
+      text === undefined && button("Find job", findJob, { kind: "quiet" }),
       text !== undefined && button("Close search", list, { kind: "quiet", icon: "close" }),
     ),
     text !== undefined && [

@@ -8,6 +8,7 @@ import { elementColumns, elementLink, groupOf } from "../parts/element-columns.j
 import { fetched } from "../parts/loaded.js";
 import { table } from "../parts/table.js";
 import { button, empty, loading, meter, notice } from "../parts/widgets.js";
+import { findJob } from "./jobs.js";
 import { changeResult, searchActions } from "./search-actions.js";
 import { searchConditions, searchForm } from "./search-form.js";
 
@@ -111,7 +112,11 @@ export function elementSearch(context) {
       else if (search.running) void search.follow();
       else if (search.matches.data && !search.change) void search.turnTo(search.offset);
     },
-    form: () => searchForm(() => start()),
+    form: () =>
+      searchForm(
+        () => start(),
+        () => findJob(context),
+      ),
     results() {
       const current = shown();
       return current && results(current);

@@ -59,7 +59,8 @@ class JConsoleTest {
             Map.entry("Map.delete", "deleteIfEmpty"));
 
     /** Operations that find nothing to change. All remaining ones need input, and are refused. */
-    private static final Set<String> IDLE = Set.of("Queue.redrive", "Queue.deleteDamagedElements", "Map.removeText");
+    private static final Set<String> IDLE =
+            Set.of("Queue.redrive", "Queue.cancelJob", "Queue.deleteDamagedElements", "Map.removeText");
 
     private static ManagedNode node;
     private static ManagementChannels channels;

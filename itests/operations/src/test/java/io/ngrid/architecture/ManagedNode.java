@@ -10,6 +10,7 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.ElementState;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.JobId;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
@@ -181,7 +182,8 @@ final class ManagedNode implements AutoCloseable {
         sequences.add(queue.offer("dead", OfferOptions.NONE).sequence());
         queue.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow().reject("rejected");
         sequences.add(queue.offer("ready", OfferOptions.NONE).sequence());
-        sequences.add(queue.offer("delayed", OfferOptions.NONE.withDelay(DAY)).sequence());
+        sequences.add(queue.offer("delayed", OfferOptions.NONE.withDelay(DAY).keeping(JobId.of("j")))
+                .sequence());
         node.queue("paused", Codecs.string()).admin().pause();
         node.map("m", Codecs.string(), Codecs.string()).put("k", "old");
         version = node.map("m", Codecs.string(), Codecs.string())

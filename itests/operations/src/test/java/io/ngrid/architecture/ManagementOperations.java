@@ -170,6 +170,8 @@ final class ManagementOperations {
                     "element-delete --force q READY",
                     "Queue.deleteElement READY",
                     "POST element/delete queue=q sequence=READY"),
+            reads("job-get q j", "Queue.showJob j ", "Queue.readJob j ", "GET job queue=q id=j"),
+            row(CONTENT, "job-cancel --force q j", "Queue.cancelJob j ", "POST job/cancel queue=q id=j"),
             row(
                     CONTENT,
                     "element-delete-damaged --force q",

@@ -105,6 +105,7 @@ record EndpointPermissions(boolean writable, Show values, Set<String> roles) {
                 element.reason().isEmpty() ? "" : HIDDEN,
                 new Content(Content.Format.TEXT, HIDDEN, element.content().sizeBytes(), false, remedy()),
                 element.orderingKey().isEmpty() ? "" : HIDDEN,
+                element.jobId().isEmpty() ? "" : HIDDEN,
                 Map.of(),
                 element.priority(),
                 element.ttlMillis(),

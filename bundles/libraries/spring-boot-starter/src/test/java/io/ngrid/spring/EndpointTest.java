@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.JobId;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.QueueConsumer;
@@ -54,7 +55,7 @@ class EndpointTest {
             orders.offer(
                     "secret-content",
                     OfferOptions.NONE
-                            .withOrderingKey("secret-key-" + i)
+                            .keeping(JobId.of("secret-key-" + i, "secret-job"))
                             .withDeduplicationKey("secret-id-" + i)
                             .withHeader("secret-name", "secret-header"));
         }
@@ -97,7 +98,7 @@ class EndpointTest {
             DistributedQueue<String> orders = withDeadLetters(shop, 1);
             NGridNode node = shop.context().getBean(NGridNode.class);
             node.map("prices", Codecs.string(), Codecs.string()).put("secret-key", "secret-value");
-            orders.offer("secret-ready", OfferOptions.NONE.withOrderingKey("secret-key"));
+            orders.offer("secret-ready", OfferOptions.NONE.keeping(JobId.of("secret-key", "secret-job")));
 
             assertThat(routes("POST"))
                     .isNotEmpty()
@@ -115,6 +116,7 @@ class EndpointTest {
                     "?queue=orders&sequence=1",
                     "?queue=orders&sequence=2",
                     "?queue=orders.dlq&sequence=1",
+                    "?queue=orders&id=secret-job&ordering.key=secret-key",
                     "?map=prices",
                     "?map=prices&key=secret-key");
             assertThat(routes("GET").stream().flatMap(route -> queries.stream().map(query -> route + query)))

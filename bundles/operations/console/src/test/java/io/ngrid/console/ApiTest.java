@@ -92,6 +92,41 @@ class ApiTest {
     }
 
     @Test
+    void offersFindsAndCancelsAJob() {
+        result("queue/create", "queue=jobs&order=fair&key.capacity=1");
+        String offer = "queue=jobs&ordering.key=acme&text=call&job.id=hook";
+        String job = "queue=jobs&ordering.key=acme&id=hook";
+        assertThat(result("queue/offer", offer)).isEqualTo("offered");
+        assertThat(result("queue/offer", offer)).isEqualTo("kept");
+        assertThat(console.post("queue/offer", offer + "2")
+                        .body()
+                        .get("message")
+                        .asText())
+                .startsWith("the ordering key has reached key.capacity = 1, or queue jobs is full");
+
+        assertThat(console.get("job", job).ok().get("jobId").asText()).isEqualTo("hook");
+        assertThat(console.get("job", "queue=jobs&id=hook").status()).isEqualTo(404);
+        assertThat(console.get("job", "queue=jobs&id=").status()).isEqualTo(400);
+        assertThat(console.post("job/cancel", job).ok().get("status").asText()).isEqualTo("CANCELLED");
+        assertThat(console.post("job/cancel", job).ok().get("status").asText()).isEqualTo("NOT_FOUND");
+        result("queue/delete", "queue=jobs");
+    }
+
+    @Test
+    void aRedriveReportsTheDeadLettersWhoseJobIdIsTaken() throws InterruptedException {
+        result("queue/create", "queue=taken");
+        DistributedQueue<String> queue = console.node.queue("taken", Codecs.string());
+        result("queue/offer", "queue=taken&text=old&job.id=hook");
+        queue.receive(Duration.ZERO, LONG).orElseThrow().reject("failed");
+        result("queue/offer", "queue=taken&text=new&job.id=hook");
+
+        JsonNode answer = console.post("queue/redrive", "queue=taken").ok();
+        assertThat(answer.get("remaining").asLong()).isOne();
+        assertThat(answer.get("result").asText()).contains("requeued 0 dead letters and left 1", "job ID");
+        result("queue/delete", "queue=taken&force=true");
+    }
+
+    @Test
     void aDeadLetterHasTheStackTraceOfItsWorker() {
         DistributedQueue<String> queue = console.node.queue(
                 QueueSettings.of("traced", "string").with(DeliverySettings.UNSET.withMaxDeliveries(1)),

@@ -3,7 +3,7 @@ package io.ngrid.management;
 /**
  * The result of an offer.
  *
- * @param status ADDED, DUPLICATE or FULL
+ * @param status ADDED, DUPLICATE, KEPT, or FULL if the queue or the ordering key has no room
  * @param sequence the sequence of the element; -1 if it has none
  * @since 1.5
  */

@@ -153,11 +153,12 @@ public interface QueueMXBean {
             "Offers a text element and returns false if the queue is full. Requires the string, bytes, json or ngrid.amqp codec.")
     boolean offerText(@Description("The element.") String text);
 
-    @Description("Offers a text element with options. Returns ADDED, DUPLICATE or FULL.")
+    @Description(
+            "Offers a text element with options. Returns ADDED, DUPLICATE, KEPT, or FULL if the queue is full or the ordering key has reached key.capacity.")
     String offerTextWith(
             @Description("The element.") String text,
             @Description(
-                            "Options, as in 'priority=9; ttl=1h; delay=5s; dedup.key=k; ordering.key=k; header.region=eu'; may be empty.")
+                            "Options, as in 'priority=9; ttl=1h; delay=5s; dedup.key=k; ordering.key=k; job.id=j; header.region=eu'; may be empty.")
                     String options);
 
     @Description("As offerTextWith, but returns the status and the element's sequence as structured data.")
@@ -182,7 +183,7 @@ public interface QueueMXBean {
             @Description("Maximum number of elements, up to 10,000; 0 for 100.") int max);
 
     @Description("Moves up to max dead letters back to their original positions, oldest first, while the queue has"
-            + " room. Returns the number moved.")
+            + " room. Skips those whose job ID is taken. Returns the number moved; DeadLetters counts the rest.")
     long redrive(@Description("Maximum number of dead letters.") long max);
 
     @Description("WARNING: loses data. Removes all elements, except the dead letters.")
@@ -254,6 +255,36 @@ public interface QueueMXBean {
     @Description("WARNING: loses data. Deletes one element in any state.")
     String deleteElement(@Description("Sequence of the element, as the show operations list it.") long sequence);
 
+    /**
+     * Does not find dead letters; {@link #startSearch} does.
+     *
+     * @since 1.13
+     */
+    @Description(value = "Shows the current element with a job ID.", reads = true)
+    String showJob(
+            @Description("The job ID.") String id,
+            @Description("Ordering key of the job; empty if it has none.") String orderingKey);
+
+    /**
+     * The structured form of {@link #showJob}.
+     *
+     * @since 1.13
+     */
+    @Description(value = "Returns the current element with a job ID as structured data.", reads = true)
+    ElementInfo readJob(
+            @Description("The job ID.") String id,
+            @Description("Ordering key of the job; empty if it has none.") String orderingKey);
+
+    /**
+     * The result starts with {@code cancelled}, {@code may have started} or {@code not found}.
+     *
+     * @since 1.13
+     */
+    @Description("WARNING: loses data. Cancels a job by its ID, and reports whether it may have started.")
+    String cancelJob(
+            @Description("The job ID.") String id,
+            @Description("Ordering key of the job; empty if it has none.") String orderingKey);
+
     @Description(
             "WARNING: loses data. Deletes all elements and dead letters of which no reachable member has an intact copy.")
     String deleteDamagedElements(
@@ -282,7 +313,7 @@ public interface QueueMXBean {
                             "Any of 'ready', 'delayed', 'scheduled', 'blocked', 'in-flight' and 'dead', separated by commas; empty for all.")
                     String states,
             @Description(
-                            "Where to look: any of 'content', 'header', 'key' and 'reason', separated by commas; empty for all.")
+                            "Where to look: any of 'content', 'header', 'key', 'job' and 'reason', separated by commas; empty for all.")
                     String fields);
 
     @Description(

@@ -10,7 +10,7 @@ package io.ngrid.management;
  * @param matches the matches so far
  * @param truncated whether it stopped at the limit of matches, so that more may exist
  * @param changed the matches that have been changed
- * @param skipped the matches that were not changed, because they were gone or in another state
+ * @param skipped the matches that were not changed, because they were gone or in another state, or their job ID was taken
  * @param elapsedMillis the duration of the search or change
  * @param message why it failed or may have missed elements; otherwise empty
  * @since 1.5

@@ -6,7 +6,7 @@
  * {@code type=Gateway,node=<id>,name=<protocol>}.
  */
 @Export
-@Version("1.12.0")
+@Version("1.13.0")
 @NullMarked
 package io.ngrid.management;
 

@@ -3,6 +3,7 @@ package io.ngrid.shell;
 import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.MapSummary;
 import io.ngrid.spi.view.NodeStatus;
+import java.util.function.Supplier;
 import org.apache.karaf.shell.api.action.Option;
 
 /** An irreversible command that asks for confirmation. */
@@ -18,12 +19,19 @@ abstract class ConfirmedCommand extends NodeCommand {
      * @param question the prompt, without a question mark
      */
     final void confirm(String question, Runnable action, Output out) {
-        if (force || askYesNo(question + "? (yes/no): ", "use " + FORCE + " to skip the confirmation")) {
-            action.run();
-            out.print("done");
-        } else {
-            out.print("nothing was changed");
-        }
+        confirmAndReport(
+                question,
+                () -> {
+                    action.run();
+                    return "done";
+                },
+                out);
+    }
+
+    /** As {@link #confirm}, for an action that describes its own result. */
+    final void confirmAndReport(String question, Supplier<String> action, Output out) {
+        boolean confirmed = force || askYesNo(question + "? (yes/no): ", "use " + FORCE + " to skip the confirmation");
+        out.print(confirmed ? action.get() : "nothing was changed");
     }
 
     /** Warns if consumers already hold elements that the change has affected. */

@@ -33,11 +33,7 @@ public final class ElementGetCommand extends TableCommand {
             return;
         }
         report(out, element, () -> {
-            print(out, ElementTables.details(element));
-            if (isForTerminal(out)) {
-                out.print("");
-            }
-            out.print(element.content().text()); // outside the table, so that it can be copied
+            printElement(this, out, element);
             // Scripts expect the content on the last line.
             String trace =
                     isForTerminal(out) && !element.reason().isEmpty() ? queues().stackTrace(queue, sequence) : "";
@@ -47,6 +43,14 @@ public final class ElementGetCommand extends TableCommand {
                 trace.lines().forEach(out::print);
             }
         });
+    }
+
+    static void printElement(TableCommand command, Output out, ElementView element) {
+        command.print(out, ElementTables.details(element));
+        if (command.isForTerminal(out)) {
+            out.print("");
+        }
+        out.print(element.content().text()); // outside the table, so that it can be copied
     }
 
     private void printOnlyStackTrace(Output out) {

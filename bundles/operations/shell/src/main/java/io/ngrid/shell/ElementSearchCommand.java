@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Command(
         scope = "ngrid",
         name = "element-search",
-        description = "Finds elements by text in their content, headers, ordering key or reason")
+        description = "Finds elements by text in their content, headers, ordering key, job ID or reason")
 public final class ElementSearchCommand extends MatchCommand {
     private static final int PAGE = 1_000;
 

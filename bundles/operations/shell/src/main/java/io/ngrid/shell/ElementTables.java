@@ -69,6 +69,7 @@ final class ElementTables {
         boolean hasOptions = elements.stream()
                 .anyMatch(element ->
                         !element.orderingKey().isEmpty() || !element.headers().isEmpty());
+        boolean hasJobs = elements.stream().anyMatch(element -> !element.jobId().isEmpty());
         boolean hasTypes =
                 elements.stream().anyMatch(element -> !element.messageType().isEmpty());
         boolean hasPriorities = elements.stream().anyMatch(ElementView::hasPriority);
@@ -96,6 +97,9 @@ final class ElementTables {
         if (hasOptions) {
             columns.add(preview("Ordering key", 1).notScripted());
             columns.add(preview("Headers", 5).notScripted());
+        }
+        if (hasJobs) {
+            columns.add(preview("Job ID", 1).notScripted());
         }
         if (hasPriorities) {
             columns.add(number("Priority", 1).notScripted());
@@ -129,6 +133,9 @@ final class ElementTables {
             if (hasOptions) {
                 row.add(orDash(element.orderingKey()));
                 row.add(orDash(Formats.join(headers(element))));
+            }
+            if (hasJobs) {
+                row.add(orDash(element.jobId()));
             }
             if (hasPriorities) {
                 row.add(element.priority());
@@ -172,6 +179,9 @@ final class ElementTables {
         }
         if (!element.orderingKey().isEmpty()) {
             table.row("Ordering key", element.orderingKey());
+        }
+        if (!element.jobId().isEmpty()) {
+            table.row("Job ID", element.jobId());
         }
         if (element.blockedBy() >= 0) {
             table.row("Blocked by", element.blockedBy());

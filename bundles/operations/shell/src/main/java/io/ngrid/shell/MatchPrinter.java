@@ -68,6 +68,7 @@ final class MatchPrinter {
                 Formats.duration(element.ageMillis()),
                 content(element)));
         detail("key: ", element.orderingKey());
+        detail("job: ", element.jobId());
         detail("blocked by: ", element.blockedBy() < 0 ? "" : String.valueOf(element.blockedBy()));
         detail("holder: ", element.holder());
         detail("headers: ", Formats.join(ElementTables.headers(element)));
@@ -88,10 +89,10 @@ final class MatchPrinter {
         out.print(command.isWide() ? text : TextWidth.truncate(Printable.of(text), out.width()));
     }
 
-    /** The first columns are those of element-list. */
+    /** The first columns are those of element-list. Scripts expect a fixed number, so only {@code --wide} appends the job ID. */
     private void printForScripts(ElementView element) {
         if (!started && command.isFormatted()) {
-            out.print(String.join(" | ", COLUMNS));
+            out.print(String.join(" | ", COLUMNS) + (command.isWide() ? " | Job ID" : ""));
         }
         out.out()
                 .println(Stream.of(
@@ -105,7 +106,9 @@ final class MatchPrinter {
                                 Formats.orDash(element.reason()),
                                 content(element),
                                 Formats.orDash(element.orderingKey()),
-                                Formats.orDash(Formats.join(ElementTables.headers(element))))
+                                Formats.orDash(Formats.join(ElementTables.headers(element))),
+                                Formats.orDash(element.jobId()))
+                        .limit(COLUMNS.size() + (command.isWide() ? 1 : 0))
                         .map(Printable::of)
                         .collect(Collectors.joining(command.isFormatted() ? " | " : "\t")));
     }

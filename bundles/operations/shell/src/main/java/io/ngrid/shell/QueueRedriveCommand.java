@@ -1,7 +1,6 @@
 package io.ngrid.shell;
 
-import io.ngrid.spi.Units;
-import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.spi.admin.QueueOperations.Redriven;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -25,32 +24,9 @@ public final class QueueRedriveCommand extends NodeCommand {
 
     @Override
     void run(Output out) {
-        long count = queues().redrive(queue, max == null ? Long.MAX_VALUE : max);
-        String remainder = monitoring().statusNow().queues().stream()
-                .filter(view -> view.name().equals(queue))
-                .findAny()
-                .map(view -> remainder(view, count))
-                .orElse("");
-        out.print("put back " + count + remainder);
-    }
-
-    /** Describes the total, and why the remaining dead letters were not moved. */
-    private String remainder(NodeStatus.QueueView view, long count) {
-        NodeStatus.DeliveryView deliveries = view.deliveries();
-        if (deliveries.dead() == 0) {
-            return "";
-        }
-        String total = " of " + (count + deliveries.dead());
-        if (max != null && count >= max) {
-            return total;
-        }
-        Long bytes = view.settings().capacityBytes();
-        if (view.size() + deliveries.inFlight() + deliveries.delayed() >= view.capacity()) {
-            return total + ": queue " + queue + " is full, its capacity is " + Units.count(view.capacity(), "element");
-        }
-        return total + ": "
-                + (bytes == null
-                        ? "the others are in flight, or there was no room for them; try again"
-                        : "queue " + queue + " has no room for the next one, its capacity is " + bytes + " bytes");
+        Redriven result = queues().redrive(queue, max == null ? Long.MAX_VALUE : max);
+        out.print("put back " + result.count()
+                + (result.remaining() == 0 ? "" : " of " + (result.count() + result.remaining()))
+                + (result.reason().isEmpty() ? "" : ": " + result.reason()));
     }
 }

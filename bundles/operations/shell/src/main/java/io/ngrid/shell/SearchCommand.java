@@ -25,10 +25,10 @@ abstract class SearchCommand extends TableCommand {
     @Option(
             name = "--in",
             description =
-                    "Where to look for the text: content, header, key or reason, separated by commas; defaults to all")
+                    "Where to look for the text: content, header, key, job or reason, separated by commas; defaults to all")
     @Completion(
             value = StringsCompleter.class,
-            values = {"content", "header", "key", "reason"})
+            values = {"content", "header", "key", "job", "reason"})
     private String fields = "";
 
     final Query query(Set<ElementGroup> groups) {

@@ -393,6 +393,7 @@ class CommandsTest {
                 reason,
                 content,
                 blockedBy < 0 ? "" : "k",
+                "",
                 Map.of(),
                 4,
                 -1,
@@ -802,16 +803,12 @@ class CommandsTest {
     @Test
     void redriveExplainsRemainingDeadLetters() {
         NodeCommand redrive = new QueueRedriveCommand();
-        results.put("redrive", 95L);
+        results.put("redrive", new QueueOperations.Redriven(95, 0, ""));
         assertThat(run(redrive, "queue", ORDERS)).isEqualTo("put back 95");
 
-        results.put("redrive", 0L);
-        dead = 1_766;
-        assertThat(run(redrive)).isEqualTo("put back 0 of 1766: queue orders is full, its capacity is 10 elements");
-        size = 0;
-        settings = settings.withCapacityBytes(1_000L);
-        assertThat(run(redrive)).contains("put back 0 of 1766: ").contains("1000 bytes");
-        results.put("redrive", 5L);
+        results.put("redrive", new QueueOperations.Redriven(0, 1_766, "queue orders is full"));
+        assertThat(run(redrive)).isEqualTo("put back 0 of 1766: queue orders is full");
+        results.put("redrive", new QueueOperations.Redriven(5, 1_766, ""));
         assertThat(run(redrive, "max", 5L)).isEqualTo("put back 5 of 1771");
     }
 

@@ -83,6 +83,7 @@ final class ElementBuilder {
                 reason,
                 content,
                 orderingKey,
+                "",
                 headers,
                 priority,
                 ttlMillis,

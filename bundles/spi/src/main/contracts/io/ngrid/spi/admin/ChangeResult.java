@@ -1,5 +1,6 @@
 package io.ngrid.spi.admin;
 
+import io.ngrid.api.CancelResult;
 import io.ngrid.spi.Units;
 
 /**
@@ -72,6 +73,20 @@ public sealed interface ChangeResult {
         @Override
         public String summary() {
             return join("deleted " + elements.countText(), elements.count() == 0 ? "" : elements.remark());
+        }
+    }
+
+    /** A job was cancelled by its ID. Only one result allows the conclusion that the job does not run. */
+    record Cancelled(CancelResult status) implements ChangeResult {
+        @Override
+        public String summary() {
+            return switch (status) {
+                case CANCELLED -> "cancelled before its first delivery from this queue";
+                case MAYBE_STARTED ->
+                    "may have started: the job may have run or may still finish, but is not delivered again";
+                case NOT_FOUND ->
+                    "not found: the job may have run already, be a dead letter, or have another ordering key";
+            };
         }
     }
 

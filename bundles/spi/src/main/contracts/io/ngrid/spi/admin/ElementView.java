@@ -12,6 +12,7 @@ import java.util.Map;
  * @param node the node that holds it or last held it; may be empty
  * @param reason why it became a dead letter, or else why its last delivery failed; otherwise empty
  * @param orderingKey its ordering key, or empty
+ * @param jobId its job ID without the ordering key, or empty
  * @param ttlMillis the time to live with which it was offered; -1 if it has none
  * @param blockedBy the sequence of the element that it waits for because of its ordering key; -1 if there is none
  * @param holder the bundle or remote client that holds it; empty unless it is in flight and its node has answered
@@ -29,6 +30,7 @@ public record ElementView(
         String reason,
         Content content,
         String orderingKey,
+        String jobId,
         Map<String, String> headers,
         int priority,
         long ttlMillis,

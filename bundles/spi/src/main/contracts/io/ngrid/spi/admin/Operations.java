@@ -116,6 +116,9 @@ public final class Operations {
                     as("element-delete-damaged"),
                     as("Queue.deleteDamagedElements"),
                     as("POST element/delete-damaged")),
+            // Jobs
+            new Operation(VIEWER, as("job-get"), as("Queue.showJob", "Queue.readJob"), as("GET job")),
+            new Operation(MANAGER, as("job-cancel"), as("Queue.cancelJob"), as("POST job/cancel")),
             // Searches
             new Operation(
                     VIEWER,

@@ -2,8 +2,10 @@ package io.ngrid.spi.admin;
 
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferResult;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Units;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,20 @@ public interface QueueOperations {
      * @param next the sequence at which the next page starts; -1 on the last page
      */
     record Page(List<ElementView> elements, long next) {}
+    /**
+     * The result of a redrive.
+     *
+     * @param remaining the number of dead letters shortly afterwards
+     * @param reason why those were not requeued; empty if there are none, or the redrive reached its maximum
+     */
+    record Redriven(long count, long remaining, String reason) {
+        /** Describes both numbers. */
+        public String text() {
+            return "requeued " + Units.count(count, "dead letter")
+                    + (remaining == 0 ? "" : " and left " + remaining)
+                    + (reason.isEmpty() ? "" : ": " + reason);
+        }
+    }
     /** The settings in effect, with defaults filled in, in the order of the manual. */
     Map<String, String> settings(String queue);
     /** The settings as stored. */
@@ -38,8 +54,8 @@ public interface QueueOperations {
     ChangeResult delete(String queue, boolean force);
     /** Drops all elements. */
     ChangeResult purge(String queue);
-    /** Requeues up to {@code max} dead letters, and returns their number. */
-    long redrive(String queue, long max);
+    /** Requeues up to {@code max} dead letters. */
+    Redriven redrive(String queue, long max);
     /** Pauses consumption on all nodes. */
     ChangeResult pause(String queue);
     /** Resumes consumption. */
@@ -49,10 +65,13 @@ public interface QueueOperations {
     /**
      * Appends a text with options.
      *
-     * @param options any of {@code priority}, {@code ttl}, {@code delay}, {@code dedup.key}, {@code ordering.key}, {@code attachment} in Base64, and {@code header.NAME}
+     * @param options any of {@code priority}, {@code ttl}, {@code delay}, {@code dedup.key}, {@code ordering.key}, {@code job.id},
+     *     {@code job.mode} ({@code keep} or {@code replace}), {@code attachment} in Base64, and {@code header.NAME}
      * @since 1.5
      */
     OfferResult offer(String queue, String text, Map<String, String> options);
+    /** Names the limits that can have refused an offer with these options. The result {@code FULL} does not distinguish them. */
+    String explainFull(String queue, Map<String, String> options);
     /** Removes the head, and returns it as text or hexadecimal. */
     @Nullable
     String poll(String queue);
@@ -73,6 +92,17 @@ public interface QueueOperations {
     String stackTrace(String queue, long sequence);
     /** Deletes an element. */
     ChangeResult deleteElement(String queue, long sequence);
+
+    /** Returns the current element with a job ID, with its content. */
+    ElementView job(String queue, JobId job);
+
+    /** Cancels the current element with a job ID. */
+    ChangeResult.Cancelled cancelJob(String queue, JobId job);
+
+    /** Returns the job ID that an operator has entered, where an empty ordering key means none. */
+    static JobId jobId(String id, String orderingKey) {
+        return orderingKey.isEmpty() ? JobId.of(id) : JobId.of(orderingKey, id);
+    }
 
     /** Counts the elements and dead letters of a queue that are set aside as damaged. */
     DamagedElements damagedElements(String queue);

@@ -106,9 +106,12 @@ public final class SearchFormat {
         if (status.changed() == status.matches() && complete) {
             return verb + matches(status) + (status.message().isEmpty() ? "" : ". " + status.message());
         }
+        String causes = action == Action.DELETE
+                ? "gone or in another state"
+                : "gone, in another state, or with a job ID that is taken or cancelled";
         String skipped = status.skipped() == 0
                 ? ""
-                : ", and skipped " + status.skipped() + " (gone or in another state; search again to see what remains)";
+                : ", and skipped " + status.skipped() + " (" + causes + "; search again to see what remains)";
         throw new IllegalStateException(("partial result: " + verb + status.changed() + " of " + matches(status)
                         + skipped + ". " + status.message())
                 .strip());

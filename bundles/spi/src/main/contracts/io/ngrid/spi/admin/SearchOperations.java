@@ -15,6 +15,7 @@ public interface SearchOperations {
         CONTENT,
         HEADER,
         KEY,
+        JOB,
         REASON
     }
 
@@ -53,7 +54,7 @@ public interface SearchOperations {
      * @param matches the matches so far
      * @param truncated whether it stopped at the limit of matches, so that more may exist
      * @param changed the matches that the action has changed
-     * @param skipped the matches that the action left alone, because they were gone or no longer in the state in which they were found, or are no dead letters to retry
+     * @param skipped the matches that the action left alone, because they were gone or no longer in the state in which they were found, had a job ID that is taken, or are no dead letters to retry
      * @param message why it failed, or a caveat about its result such as content that could not be searched; otherwise empty
      */
     record Status(

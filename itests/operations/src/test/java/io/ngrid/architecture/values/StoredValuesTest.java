@@ -48,8 +48,13 @@ class StoredValuesTest {
             Schedule.of("report", "0 30 2 ? * 1", ZoneId.of("Europe/Berlin")).withDialect(Dialect.QUARTZ);
 
     /** What the components that a record has gained are in older values, unless they are 0, false or empty. */
-    private static final List<String> DEFAULTS =
-            List.of("/dialect=UNIX", "/dialect=unix", "/backups/ageMillis=-1", "/batchMax=null", "/batchWait=null");
+    private static final List<String> DEFAULTS = List.of(
+            "/dialect=UNIX",
+            "/dialect=unix",
+            "/backups/ageMillis=-1",
+            "/batchMax=null",
+            "/batchWait=null",
+            "/extras/job=null");
 
     private static final List<Golden> GOLDEN = new ArrayList<>();
     private static Map<String, Object> samples = Map.of();

@@ -6,11 +6,15 @@ import static io.ngrid.console.api.Route.change;
 import static io.ngrid.console.api.Route.read;
 import static io.ngrid.console.api.Route.result;
 
+import io.ngrid.api.CancelResult;
+import io.ngrid.api.JobId;
 import io.ngrid.api.OfferResult;
 import io.ngrid.console.http.Failure;
 import io.ngrid.console.http.Parameters;
+import io.ngrid.spi.admin.ChangeResult;
 import io.ngrid.spi.admin.ElementGroup;
 import io.ngrid.spi.admin.KeyBacklogs;
+import io.ngrid.spi.admin.QueueOperations;
 import java.util.List;
 import java.util.Map;
 
@@ -18,6 +22,7 @@ import java.util.Map;
 final class QueueRoutes {
     private static final List<String> QUEUE = List.of("queue");
     private static final List<String> ELEMENT = List.of("queue", "sequence");
+    private static final List<String> JOB = List.of("queue", "id", "ordering.key");
 
     static final List<Route> ALL = List.of(
             read(
@@ -50,6 +55,8 @@ final class QueueRoutes {
                     call -> result(call.queues()
                             .deleteDamagedElements(
                                     call.queue(), call.parameters().number("confirm")))),
+            read("job", JOB, call -> call.queues().job(call.queue(), job(call))),
+            change("job/cancel", JOB, QueueRoutes::cancelJob),
             change("queue/offer", List.of("queue", "text", OPTIONS), QueueRoutes::offer),
             change("queue/pause", QUEUE, call -> result(call.queues().pause(call.queue()))),
             change("queue/resume", QUEUE, call -> result(call.queues().resume(call.queue()))),
@@ -69,7 +76,9 @@ final class QueueRoutes {
 
     private record Offered(String result, long sequence) {}
 
-    private record Redriven(String result, long count) {}
+    private record Redriven(String result, long count, long remaining) {}
+
+    private record Cancelled(String result, CancelResult status) {}
 
     private QueueRoutes() {}
 
@@ -88,15 +97,25 @@ final class QueueRoutes {
         return call.queues().keys(call.queue(), (int) limit);
     }
 
+    private static JobId job(Call call) {
+        return QueueOperations.jobId(call.text("id"), call.parameters().text("ordering.key", ""));
+    }
+
+    private static Object cancelJob(Call call) {
+        ChangeResult.Cancelled cancelled = call.queues().cancelJob(call.queue(), job(call));
+        return new Cancelled(cancelled.text(), cancelled.status());
+    }
+
     private static Object offer(Call call) {
         Map<String, String> options = call.parameters().except("queue", "text");
         OfferResult offer = call.queues().offer(call.queue(), call.text("text"), options);
         return switch (offer.status()) {
             case ADDED -> new Offered("offered", offer.sequence());
             case DUPLICATE -> new Offered("duplicate", offer.sequence());
+            case KEPT -> new Offered("kept", offer.sequence());
             case FULL ->
                 throw Failure.REJECTED.exception(
-                        "queue " + call.queue() + " is full; consume elements or raise its capacity");
+                        call.queues().explainFull(call.queue(), options) + "; consume elements or raise its capacity");
         };
     }
 
@@ -105,9 +124,9 @@ final class QueueRoutes {
     }
 
     private static Object redrive(Call call) {
-        long count =
+        QueueOperations.Redriven result =
                 call.queues().redrive(call.queue(), call.parameters().number("max", 1, Long.MAX_VALUE, Long.MAX_VALUE));
-        return new Redriven("requeued " + count + (count == 1 ? " dead letter" : " dead letters"), count);
+        return new Redriven(result.text(), result.count(), result.remaining());
     }
 
     private static Object delete(Call call) {

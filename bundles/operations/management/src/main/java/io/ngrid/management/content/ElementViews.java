@@ -1,6 +1,7 @@
 package io.ngrid.management.content;
 
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.QueueElement;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.admin.ElementView;
@@ -58,6 +59,7 @@ public final class ElementViews {
                 element.reason().or(element::lastError).orElse(""),
                 Contents.show(queue.codec(), body, () -> view.describeElement(queue.name(), body), maxLength),
                 element.orderingKey().orElse(""),
+                element.jobId().map(JobId::id).orElse(""),
                 element.headers(),
                 element.priority(),
                 element.timeToLive().map(Duration::toMillis).orElse(-1L),

@@ -260,6 +260,7 @@ final class Lines {
             lines.add((element.waitsForKey() ? "waits for its key: " : "ordering key: ")
                     + Printable.of(element.orderingKey()));
         }
+        addText(lines, "job ID: ", Printable.of(element.jobId()));
         addText(lines, "message type: ", element.messageType());
         new TreeMap<>(element.headers())
                 .forEach((name, value) -> lines.add(Printable.of("header " + element.typed(name) + ": " + value)));

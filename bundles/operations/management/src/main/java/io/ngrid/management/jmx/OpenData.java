@@ -225,7 +225,8 @@ final class OpenData {
                 element.ttlMillis(),
                 element.blockedBy(),
                 plain(element.holder()),
-                element.heldMillis());
+                element.heldMillis(),
+                plain(element.jobId()));
     }
 
     static ElementPageInfo of(QueueOperations.Page page) {

@@ -21,6 +21,7 @@ import io.ngrid.spi.view.NodeStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The MXBean of a queue. Attributes never block; operations wait for the cluster. */
@@ -284,7 +285,7 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     @Override
     public long redrive(long max) {
-        return operation(() -> queues().redrive(name, max));
+        return operation(() -> queues().redrive(name, max).count());
     }
 
     @Override
@@ -383,6 +384,22 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
     }
 
     @Override
+    public String showJob(String id, String orderingKey) {
+        return operation(() -> Lines.text(queues().job(name, QueueOperations.jobId(id, orderingKey))));
+    }
+
+    @Override
+    public ElementInfo readJob(String id, String orderingKey) {
+        return operation(() -> OpenData.of(queues().job(name, QueueOperations.jobId(id, orderingKey))));
+    }
+
+    @Override
+    public String cancelJob(String id, String orderingKey) {
+        return operation(() ->
+                queues().cancelJob(name, QueueOperations.jobId(id, orderingKey)).text());
+    }
+
+    @Override
     public String deleteDamagedElements(long count) {
         return operation(() -> queues().deleteDamagedElements(name, count).text());
     }
@@ -461,8 +478,7 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
 
     /** A map or node can have the same name as the queue, and a lock that of an element. */
     private boolean isAboutQueue(ClusterEvent event) {
-        boolean queueAction =
-                event.action().startsWith("queue-") || event.action().startsWith("search-");
+        boolean queueAction = Stream.of("queue-", "search-", "job-").anyMatch(event.action()::startsWith);
         return (queueAction && event.target().equals(name))
                 || (!event.action().startsWith("lock-") && event.target().startsWith(name + "#"));
     }

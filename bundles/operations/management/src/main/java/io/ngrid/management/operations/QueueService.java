@@ -6,6 +6,7 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.ElementPage;
 import io.ngrid.api.ElementState;
+import io.ngrid.api.JobId;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
 import io.ngrid.api.OfferResult;
@@ -26,8 +27,10 @@ import io.ngrid.spi.admin.KeyBacklogs;
 import io.ngrid.spi.admin.NodeAdmin;
 import io.ngrid.spi.admin.NotFoundException;
 import io.ngrid.spi.admin.QueueOperations;
+import io.ngrid.spi.settings.Settings;
 import io.ngrid.spi.view.Audit;
 import io.ngrid.spi.view.HeldElement;
+import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,12 +149,33 @@ public final class QueueService implements QueueOperations {
     }
 
     @Override
-    public long redrive(String queue, long max) {
+    public Redriven redrive(String queue, long max) {
         return audit.run(
                 "queue-redrive",
                 queue,
-                () -> isTemporary(queue) ? 0 : open(queue).redrive(max),
-                count -> "requeued " + Units.count(count, "dead letter"));
+                () -> isTemporary(queue)
+                        ? new Redriven(0, 0, "")
+                        : redriven(queue, open(queue).redrive(max), max),
+                Redriven::text);
+    }
+
+    private Redriven redriven(String queue, long count, long max) {
+        NodeStatus.QueueView after = view.statusNow().queue(queue).orElse(null);
+        if (after == null || after.deliveries().dead() == 0) {
+            return new Redriven(count, 0, "");
+        }
+        return new Redriven(count, after.deliveries().dead(), count >= max ? "" : whyLeft(after));
+    }
+
+    /** A redrive reports only its count, so this names every reason that is possible. */
+    private static String whyLeft(NodeStatus.QueueView queue) {
+        NodeStatus.DeliveryView deliveries = queue.deliveries();
+        if (queue.size() + deliveries.inFlight() + deliveries.delayed() >= queue.capacity()) {
+            return "queue " + queue.name() + " is full, its capacity is " + Units.count(queue.capacity(), "element");
+        }
+        Long bytes = queue.settings().capacityBytes();
+        return "the others have the job ID of an element in the queue, are new or in flight, or found no room"
+                + (bytes == null ? "" : " within its capacity of " + bytes + " bytes");
     }
 
     @Override
@@ -188,10 +212,22 @@ public final class QueueService implements QueueOperations {
                     return catalog.open(settings).offer(body, parsed);
                 },
                 result -> switch (result.status()) {
-                    case ADDED -> "offered";
+                    case ADDED -> parsed.isReplacing() ? "offered, replacing any element with its job ID" : "offered";
                     case DUPLICATE -> "not offered: a duplicate";
-                    case FULL -> "not offered: the queue is full";
+                    case KEPT -> "not offered: element " + result.sequence() + " has its job ID, and was kept";
+                    case FULL -> "not offered: " + whyFull("the queue", settings, parsed);
                 });
+    }
+
+    @Override
+    public String explainFull(String queue, Map<String, String> options) {
+        return whyFull("queue " + queue, catalog.queue(queue), OptionsText.parse(options));
+    }
+
+    private static String whyFull(String subject, QueueSettings queue, OfferOptions options) {
+        Long limit = options.orderingKey().isEmpty() ? null : Settings.KEY_CAPACITY.get(queue.deliveries());
+        return (limit == null ? "" : "the ordering key has reached key.capacity = " + limit + ", or ") + subject
+                + " is full";
     }
 
     @Override
@@ -284,6 +320,27 @@ public final class QueueService implements QueueOperations {
                     ? new ChangeResult.DeletedDamaged(damaged.get())
                     : new ChangeResult.Deleted(held);
         });
+    }
+
+    @Override
+    public ElementView job(String queue, JobId job) {
+        QueueSettings settings = catalog.queue(queue);
+        QueueElement<byte[]> element = catalog.open(settings)
+                .admin()
+                .get(job)
+                .orElseThrow(() -> new NotFoundException("queue " + queue + " has no current element for " + job
+                        + "; it may have run, have been cancelled, be a dead letter, or have another ordering key"));
+        return views.show(settings, List.of(element), CONTENT_LENGTH).getFirst();
+    }
+
+    /** The event omits the ID, which can be personal data, like a map's key. */
+    @Override
+    public ChangeResult.Cancelled cancelJob(String queue, JobId job) {
+        return audit.run(
+                "job-cancel",
+                queue,
+                () -> new ChangeResult.Cancelled(open(queue).cancel(job)),
+                ChangeResult::auditText);
     }
 
     @Override

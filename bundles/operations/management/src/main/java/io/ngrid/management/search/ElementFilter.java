@@ -65,6 +65,8 @@ final class ElementFilter {
     private boolean contains(QueueElement<byte[]> element, SearchText text) {
         return (fields.contains(Field.KEY)
                         && element.orderingKey().filter(text::isIn).isPresent())
+                || (fields.contains(Field.JOB)
+                        && element.jobId().filter(job -> text.isIn(job.id())).isPresent())
                 || (fields.contains(Field.REASON)
                         && element.reason()
                                 .or(element::lastError)

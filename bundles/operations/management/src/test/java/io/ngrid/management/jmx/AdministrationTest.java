@@ -272,6 +272,7 @@ class AdministrationTest {
                 markup,
                 new Content(Content.Format.TEXT, markup, 7, false, ""),
                 "",
+                markup,
                 Map.of(),
                 OfferOptions.DEFAULT_PRIORITY,
                 -1,
@@ -285,7 +286,7 @@ class AdministrationTest {
         ElementInfo info = OpenData.of(element);
         EventInfo event = cluster.readEvents(1).get(0);
         assertThat(List.of(info.format(), info.content())).containsExactly("HEX", "0x3c48544d4c3e61");
-        assertThat(List.of(info.reason(), event.user(), event.target(), event.result()))
+        assertThat(List.of(info.reason(), info.jobId(), event.user(), event.target(), event.result()))
                 .containsOnly(" " + markup);
         assertThat(Lines.text(element)).startsWith("sequence 1").endsWith(markup);
     }
@@ -349,6 +350,7 @@ class AdministrationTest {
                 "",
                 content,
                 key,
+                "",
                 headers,
                 OfferOptions.DEFAULT_PRIORITY,
                 -1,

@@ -253,7 +253,7 @@ class TopicManagementTest {
             assertThat(queues.elements(name, ElementState.DEAD, 0, 10).elements())
                     .isEmpty();
             assertThat(queues.deadLetters(name, 0, 10)).isEmpty();
-            assertThat(queues.redrive(name, 10)).isZero();
+            assertThat(queues.redrive(name, 10).count()).isZero();
             assertThat(queues.settings(name)).containsEntry("dead.letters", "");
             queues.purge(name);
             queues.delete(name, false);
