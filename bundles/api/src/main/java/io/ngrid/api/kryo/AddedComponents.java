@@ -22,7 +22,8 @@ final class AddedComponents {
     static final String PLAIN_SUFFIX = ":plain";
 
     /** The application chooses these values, so it can list their classes. An older reader would misread a plain form. */
-    private static final Set<String> CHOSEN = Set.of("io.ngrid.api.Schedule.dialect");
+    private static final Set<String> CHOSEN =
+            Set.of("io.ngrid.api.Schedule.dialect", "io.ngrid.api.OfferOptions$Extras.job");
 
     /** A node reports these values, even to a program that is older than their classes. */
     private static final Set<String> REPORTED = Set.of(

@@ -43,9 +43,9 @@ final class RelayKarafs implements AutoCloseable {
 
     /** What docs/jms/permissions.md and docs/java/client.md require for the example's queues, map, lock and outbox. */
     private static final Map<String, String> PERMISSIONS = Map.of(
-            "role.sales.send", "orders",
-            "role.sales.consume", "orders, reports",
-            "role.sales.create", "orders, prices",
+            "role.sales.send", "orders, notifications",
+            "role.sales.consume", "orders, notifications, reports",
+            "role.sales.create", "orders, notifications, prices",
             "role.sales.write", "prices, ngrid.outbox",
             "role.sales.lock", "sales-report");
 
