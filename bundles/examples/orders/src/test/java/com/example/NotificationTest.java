@@ -26,6 +26,7 @@ class NotificationTest {
     private static final List<Notification> SENT = new CopyOnWriteArrayList<>();
 
     @TestBean
+    @SuppressWarnings("NullAway.Init") // Spring sets the field.
     Mailer mailer;
 
     @Autowired

@@ -124,7 +124,7 @@ class UndoPurgeTest {
     void jobIdsReturnButSupersededLeasesDoNot() throws InterruptedException {
         JobId job = JobId.of("tenant", "job");
         orders.offer("superseded", OfferOptions.NONE.keeping(job));
-        orders.receive(Duration.ZERO, Duration.ofHours(1)).orElseThrow();
+        assertThat(orders.receive(Duration.ZERO, Duration.ofHours(1))).isPresent();
         orders.offer("current", OfferOptions.NONE.keeping(job));
         backUp();
         orders.clear();

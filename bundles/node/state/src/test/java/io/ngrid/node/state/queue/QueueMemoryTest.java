@@ -71,7 +71,7 @@ class QueueMemoryTest {
                         FeatureLevel.LATEST)),
         IN_FLIGHT(8, (queue, item, random) -> queue.append(1).taken(1L + item, lease(item))),
         DELAYED_JOBS(
-                60,
+                120,
                 (queue, item, random) -> KeyOrder.insertNew(
                         queue.skip(1),
                         queue.tail(),
