@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The row that a call inserts on the application's connection.
- * @param orderingKey the rows with equal values keep their order; null if that of this row does not matter
  *
+ * @param orderingKey the rows with equal values keep their order; null if that of this row does not matter
  * @param content see {@link RowContent}
  */
 @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.

@@ -298,8 +298,7 @@ final class ClientRoutes implements LeaderRequests.Out {
         for (Route route : progressed) {
             RequestLimiter.Usage held = limiter.usageOf(route.client);
             long finished = Math.max(0, route.received - held.operations);
-            // Otherwise the relay's own count is right, and a single call would cost an extra message before its
-            // commit.
+            // Otherwise the relay's own count is right, and a report would only delay a single call.
             if (finished != route.reportedFinished || route.reportedBytes != 0) {
                 route.reportedFinished = finished;
                 route.reportedBytes = held.bytes;
