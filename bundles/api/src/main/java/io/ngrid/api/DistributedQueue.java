@@ -466,7 +466,9 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return whether the job may have started
      * @since 1.13
      */
-    CancelResult cancel(JobId job);
+    default CancelResult cancel(JobId job) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support job IDs");
+    }
 
     /**
      * Returns a part of an {@linkplain Grid#atomically atomic operation} that cancels a job like {@link #cancel(JobId)}. It never fails the
@@ -476,7 +478,9 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
      * @return the part
      * @since 1.13
      */
-    AtomicPart cancelling(JobId job);
+    default AtomicPart cancelling(JobId job) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support job IDs");
+    }
 
     /**
      * Appends an element with options, waiting up to the given time for capacity.

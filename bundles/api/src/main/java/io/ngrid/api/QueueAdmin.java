@@ -75,7 +75,9 @@ public interface QueueAdmin<E> {
      * @return the element; empty if it has been acknowledged or cancelled, or is a dead letter
      * @since 1.13
      */
-    Optional<QueueElement<E>> get(JobId job);
+    default Optional<QueueElement<E>> get(JobId job) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support job IDs");
+    }
 
     /**
      * Deletes an element in any state. If it is in flight, its consumer is not interrupted, but gets a

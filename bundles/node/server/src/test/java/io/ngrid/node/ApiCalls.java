@@ -15,6 +15,7 @@ import io.ngrid.api.Expiry;
 import io.ngrid.api.HeaderFilter;
 import io.ngrid.api.HeldEntry;
 import io.ngrid.api.HeldLock;
+import io.ngrid.api.JobId;
 import io.ngrid.api.LossPolicy;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSettings;
@@ -200,6 +201,7 @@ final class ApiCalls {
                 Map.entry(ElementState.class, ElementState.READY),
                 Map.entry(Expiry.class, Expiry.after(LEASE)),
                 Map.entry(HeaderFilter.class, HeaderFilter.ALL),
+                Map.entry(JobId.class, JobId.of("job")),
                 Map.entry(LossPolicy.class, LossPolicy.HOLD_AGAIN),
                 Map.entry(MapPosition.class, MapPosition.START),
                 Map.entry(MapSettings.class, MapSettings.of(name, "string", "string")),

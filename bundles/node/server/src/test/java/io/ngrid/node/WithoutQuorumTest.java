@@ -70,12 +70,12 @@ class WithoutQuorumTest {
         RETURNS("Returns immediately", """
                 NGridNode id cluster clusterId state canServe reason leader epoch members featureLevel queues maps topics queueSettings mapSettings
                 NGridNode queue map topic lock singleton schedule addListener removeListener
-                DistributedQueue name offering admin consume closeOnBundleStop resume
+                DistributedQueue name offering cancelling admin consume closeOnBundleStop resume
                 DistributedMap name getLocal putting removing expecting adding keySet values entrySet
                 DistributedTopic name publishing subscriptions
                 DistributedLock name
                 Delivery element sequence attempt id acking headers orderingKey isHeld priority timeToLive attachment
-                Delivery withoutContent reportHolder
+                Delivery withoutContent reportHolder jobId isLastAttempt
                 HeldLock name token isHeld holding onLost
                 HeldEntry isHeld onLost
                 MapSubscription index position awaitTermination close

@@ -3,6 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.HeaderFilter;
+import io.ngrid.api.JobId;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.OfferOptions;
@@ -33,6 +34,7 @@ import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import io.ngrid.node.state.queue.ElementOptions;
 import io.ngrid.node.state.queue.Held;
+import io.ngrid.node.state.queue.Jobs;
 import io.ngrid.node.state.queue.KeyDeliveries;
 import io.ngrid.node.state.queue.KeyOrder;
 import io.ngrid.node.state.queue.LastError;
@@ -74,6 +76,7 @@ final class PreservedState {
         }
     }
 
+    private static final JobId JOB = JobId.of("b", "job \"ü\"");
     private static final String JUMPED = "above all old numbers";
 
     /** Each field or constant of these types needs a row, or an entry in {@link #NOT_TRANSFERRED}. */
@@ -110,7 +113,6 @@ final class PreservedState {
             "GridState.ended",
             "GridState.hash",
             "GridState.mapsMemory",
-            "ElementOptions.damaged",
             "QueueState.created",
             "QueueState.head",
             "QueueState.tail",
@@ -135,18 +137,18 @@ final class PreservedState {
             Envelope.wrap(TestGrid.bytes("dead"), "a", Map.of("trace", "1", "\"quoted\"", "Grüße\n")),
             Envelope.wrap(TestGrid.bytes("ready"), "a", Map.of("trace", "2")),
             Envelope.wrap(TestGrid.bytes("blocked"), "a", Map.of()),
-            Envelope.wrap(TestGrid.bytes("blocked and delayed"), "a", Map.of()),
-            Envelope.wrap(TestGrid.bytes("delayed"), "b", Map.of()),
-            Envelope.wrap(TestGrid.bytes("behind a delay"), "b", Map.of()),
+            Envelope.wrap(TestGrid.bytes("detached"), "a", Map.of()),
+            Envelope.wrap(TestGrid.bytes("delayed"), OfferOptions.NONE.keeping(JOB)),
+            Envelope.wrap(TestGrid.bytes("beside a delay"), "b", Map.of()),
             Envelope.wrap(TestGrid.bytes("unordered"), null, Map.of("trace", "")));
 
-    /** The bodies of subscription {@code sub}: two of one key in flight, one with a time to live, one with a high priority, and a delayed one. */
+    /** The bodies of subscription {@code sub}: two of one key in flight, one with a time to live, one with a high priority, and a delayed one of that key. */
     static final List<byte[]> PUBLISHED_BODIES = Stream.of(
                     OfferOptions.NONE.withOrderingKey("c"),
                     OfferOptions.NONE.withOrderingKey("c"),
                     OfferOptions.NONE.withPriority(5).withTimeToLive(Duration.ofHours(30)),
                     OfferOptions.NONE.withPriority(9),
-                    OfferOptions.NONE)
+                    OfferOptions.NONE.withOrderingKey("c"))
             .map(options -> Envelope.wrap(TestGrid.bytes("event"), options.withHeader("region", "eu")))
             .toList();
 
@@ -232,7 +234,7 @@ final class PreservedState {
                                     .options()
                                     .expires()),
                     26),
-            new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 1, 0, 0), new Held(0, 1, 0, 1)),
+            new Row("OrderingKeys.keys", s -> subscription(s).held(), new Held(2, 0, 0, 1), new Held(0, 0, 0, 2)),
             same(
                     "ElementOptions.due",
                     s -> left(
@@ -257,7 +259,7 @@ final class PreservedState {
                     "node-1 file"),
             same("GridState.used", GridState::used, true),
             same("GridState.producers", s -> s.producers().byUse().size(), 3),
-            same("GridState.expiry", s -> s.expiry().ordered(), 7),
+            same("GridState.expiry", s -> s.expiry().ordered(), 6),
             same("GridState.expiry", s -> s.expiry().dedupKeys(), 3),
             new Row("GridState.tombstones", s -> s.tombstones().maps().containsKey("deleted"), true, false),
             new Row("GridState.tombstones", s -> jumped(s.tombstones().firstSequence("deleted")), 3, JUMPED, JUMPED),
@@ -415,20 +417,30 @@ final class PreservedState {
                     s -> keyed(s).readyFrom(0, 10).stream()
                             .map(sequence -> sequence - skipped(keyed(s)))
                             .toList(),
-                    "[2, 7]"),
-            same("OrderingKeys.size", s -> KeyOrder.orderedCount(keyed(s)), 5),
+                    "[2, 6, 7]"),
+            same("OrderingKeys.size", s -> KeyOrder.orderedCount(keyed(s)), 3),
             same(
                     "OrderingKeys.keys",
                     s -> QueueInternals.blocked(keyed(s), hash("a")).size(),
-                    2),
-            same("OrderingKeys.keys", s -> QueueInternals.active(keyed(s), hash("b")) - skipped(keyed(s)), 5),
-            same("Held.blocked", s -> keyed(s).held().blocked(), 3),
-            same("Held.delayed", s -> keyed(s).held().delayed(), 1),
+                    1),
+            same("OrderingKeys.keys", s -> QueueInternals.active(keyed(s), hash("b")) - skipped(keyed(s)), 6),
+            same("Held.blocked", s -> keyed(s).held().blocked(), 1),
+            same("Held.delayed", s -> keyed(s).held().delayed(), 2),
             same("Held.returned", s -> queue(s).held().returned(), 1),
             new Row("Held.inFlight", s -> queue(s).held().inFlight(), 1, 0),
             same("Status.BLOCKED", s -> keyed(s, 3).status(), Status.BLOCKED),
-            same("Status.BLOCKED", s -> keyed(s, 4).status(), Status.BLOCKED),
-            same("Status.BLOCKED", s -> keyed(s, 6).status(), Status.BLOCKED),
+            same("ElementOptions.flags", s -> keyed(s, 4).isDetached(), true),
+            same("ElementOptions.job", s -> Jobs.current(keyed(s), Envelope.digest(JOB)) - skipped(keyed(s)), 5),
+            same(
+                    "Status.BLOCKED",
+                    s -> subscription(s).record(skipped(subscription(s)) + 5).status(),
+                    Status.BLOCKED),
+            same(
+                    "DeliveryRecord.deadline",
+                    s -> left(
+                            s,
+                            subscription(s).record(skipped(subscription(s)) + 5).deadline()),
+                    36),
             same("DeliveryRecord.deadline", s -> keyed(s, 3).deadline(), DeliveryRecord.NO_DEADLINE),
             same("DeliveryRecord.deadline", s -> left(s, keyed(s, 4).deadline()), 17),
             same("DeliveryRecord.deadline", s -> left(s, keyed(s, 5).deadline()), 17),
