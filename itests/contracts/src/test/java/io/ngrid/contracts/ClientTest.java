@@ -119,7 +119,7 @@ class ClientTest {
                 .untilAsserted(() -> assertThat(((NodeAdmin) node).events())
                         .filteredOn(event -> event.target().equals(name))
                         .extracting(event -> event.user() + " " + event.action() + " " + event.succeeded())
-                        .containsExactly("contracts queue-purge true"));
+                        .containsExactlyInAnyOrder("contracts queue-create true", "contracts queue-purge true"));
     }
 
     /** Otherwise a backlog would raise the finding that its queue has no consumer. */

@@ -59,7 +59,7 @@ class JobTest extends Contract {
         assertThat(queue).containsExactly("note");
     }
 
-    @Case
+    @Case(queue = "consume(ConsumerSettings,QueueListener)")
     void aHandlerSeesItsLastAttempt() throws Exception {
         DistributedQueue<String> twice = with(DeliverySettings.UNSET.withMaxDeliveries(2));
         List<Boolean> seen = new CopyOnWriteArrayList<>();
@@ -100,7 +100,7 @@ class JobTest extends Contract {
         assertThat(fair.pollBatch(9)).containsExactly("b1", "a2");
     }
 
-    @Case
+    @Case(topic = "publish(Object,OfferOptions) publishing(Object,OfferOptions)")
     void anIdHasLimitsAndIncludesItsKey() {
         assertThat(JobId.of("x".repeat(JobId.MAX_LENGTH)).id()).hasSize(256);
         assertAllThrow(
