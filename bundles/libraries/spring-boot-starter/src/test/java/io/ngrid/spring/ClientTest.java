@@ -274,7 +274,7 @@ class ClientTest {
 
     @ParameterizedTest
     @CsvSource({
-        "guessed, the client cannot use",
+        "guessed, it has refused the login",
         "guessed${unset}, ngrid.client.password must be one value",
         "'', ngrid.client.password needs a value"
     })

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +102,7 @@ public final class IntactData {
     void streamTo(ContentSink to) {
         Map<Long, Set<Long>> superseded = new HashMap<>();
         for (ReadOnlyQueue queue : selected().queues()) {
-            Set<Long> leases = Jobs.supersededLeases(queue);
+            Set<Long> leases = new TreeSet<>(Jobs.supersededLeases(queue));
             if (!leases.isEmpty()) {
                 superseded.put(queue.created(), leases);
             }

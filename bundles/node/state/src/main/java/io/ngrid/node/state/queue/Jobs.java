@@ -1,8 +1,8 @@
 package io.ngrid.node.state.queue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,8 @@ public final class Jobs {
     }
 
     /** The superseded leases of a queue. Visits all leases if there are any. */
-    public static Set<Long> supersededLeases(ReadOnlyQueue queue) {
-        Set<Long> found = new TreeSet<>();
+    public static List<Long> supersededLeases(ReadOnlyQueue queue) {
+        List<Long> found = new ArrayList<>();
         if (!index(queue).superseded().isEmpty()) {
             queue.leasesFrom(0).forEachRemaining(lease -> {
                 if (lease.record().isSuperseded()) {
