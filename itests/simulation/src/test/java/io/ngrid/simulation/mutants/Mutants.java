@@ -677,7 +677,7 @@ public final class Mutants {
                     "154",
                     "the later deliveries of a key stay valid when an element is returned",
                     STATE + "DeliveryExecution.java",
-                    "KeyOrder.withoutFollowers(leased, sequence, record, dropped -> execution.release(leased, dropped, dropped))",
+                    "KeyOrder.withoutFollowers(\n                leased, sequence, record, dropped -> execution.release(leased, dropped, dropped))",
                     "leased"),
             Mutant.of(
                     "155",
