@@ -67,7 +67,7 @@ public interface Delivery<E> {
      * Returns whether a failure of this attempt makes the element a dead letter, because it has reached {@code max.deliveries}. A crash or an expiry
      * can make a dead letter without any handler seeing its last attempt. Does not contact the cluster.
      *
-     * @return false also if this node knows that the job has been replaced or cancelled, which a client does not know
+     * @return true on the last attempt. On a node, it is false once the local replica shows the job as replaced or cancelled; a client has no replica
      * @since 1.13
      */
     default boolean isLastAttempt() {
